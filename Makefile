@@ -251,7 +251,7 @@ new-service: venv ## a role and its scenario that work as they are, NAME=shop, t
 	@.venv/bin/python -m tests.new_service $(call quoted,$(NAME))
 
 specs: venv ## meta/argument_specs.yml of ROLE=shop, or of all, from the variables and comments of defaults/main.yml
-	@.venv/bin/python -m tests.specs $(ROLE) && .venv/bin/python -m tests.brought
+	@.venv/bin/python -m tests.specs $(ROLE) && .venv/bin/python -m tests.generate_registries
 
 venv: ## the virtual environment that all of this runs in
 	@tests/venv.sh make .venv dev

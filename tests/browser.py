@@ -23,7 +23,7 @@ from tests.lab.machine import LabError, require
 OPTIONS = """--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking
 --disable-component-update --disable-sync --hide-scrollbars --virtual-time-budget=5000""".split()
 #: Counts the colored pixels of each chart (grids and axes are gray) and lists the resources that the page loaded.
-LOOK = """
+INSPECT_SCRIPT = """
 const coloured = canvas => {
   const {data} = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
   let found = 0;
@@ -60,15 +60,15 @@ def browse(page: Path, *options: str) -> str:
         return subprocess.run(argv, capture_output=True, text=True, check=True, timeout=120).stdout
 
 
-def seen(page: Path) -> dict[str, Any]:
+def inspect_page(page: Path) -> dict[str, Any]:
     """Return the rendered content of a dashboard page: {charts, heading, elements, loaded}.
 
     The inspection script is added to the page's content security policy; nothing else is changed.
     """
-    digest = base64.b64encode(hashlib.sha256(LOOK.encode()).digest()).decode()
+    digest = base64.b64encode(hashlib.sha256(INSPECT_SCRIPT.encode()).digest()).decode()
     text = page.read_text(encoding="utf-8").replace("script-src ", f"script-src 'sha256-{digest}' ", 1)
     with TemporaryDirectory() as directory:
         copy = Path(directory, "page.html")
-        copy.write_text(f"{text}<script>{LOOK}</script>", encoding="utf-8")
+        copy.write_text(f"{text}<script>{INSPECT_SCRIPT}</script>", encoding="utf-8")
         content: dict[str, Any] = json.loads(unescape(re.sub("<[^>]*>", "", browse(copy))))
     return content

@@ -38,7 +38,7 @@ SHARED = (
 #: Paths that every integration test uses.
 SHARED_BY_INTEGRATION = ("ansible.cfg", "cli", "meta/runtime.yml", "pyproject.toml", "tests/integration/conftest.py")
 #: Files that count as one component. Descriptors are separate, because they are also read where their role never runs.
-TOGETHER = re.compile(
+COMPONENT = re.compile(
     r"(?!.*/meta/service\.yml$)(\.config/molecule|cli|(?:roles|molecule|inventories)/[^/]+|tests/lab)(?:/|$)"
 )
 #: Data files, mapped to the code that reads them.
@@ -52,27 +52,27 @@ COLLECTION = "ansible_collections.holdfast.platform."
 
 
 @dataclass(frozen=True)
-class Concerned:
+class Affected:
     """Affected scenarios (by name) and integration tests (by path), each with the changed file and its users."""
 
     scenarios: Mapping[str, str]
     integration: Mapping[str, str]
 
 
-def concerned(changed: Collection[str], files: Mapping[str, str]) -> Concerned:
+def find_affected(changed: Collection[str], files: Mapping[str, str]) -> Affected:
     """Return the tests that a change affects.
 
     changed: paths in the checkout, including deleted files. files: the content of each file in the checkout.
     """
-    changes = {part(path): path for path in sorted(changed, reverse=True) if not path.endswith(".md")}
+    changes = {component(path): path for path in sorted(changed, reverse=True) if not path.endswith(".md")}
     parts: dict[str, list[str]] = {}
     for path in files:
         if not path.endswith(".md"):
-            parts.setdefault(part(path), []).append(path)
+            parts.setdefault(component(path), []).append(path)
 
     @cache
     def used(name: str) -> tuple[str, ...]:
-        dependencies = (part(other) for path in parts.get(name, ()) for other in uses(path, files))
+        dependencies = (component(other) for path in parts.get(name, ()) for other in uses(path, files))
         return tuple(dict.fromkeys(other for other in dependencies if other != name))
 
     def dependency_chain(test: str, *shared: str) -> str:
@@ -95,21 +95,21 @@ def concerned(changed: Collection[str], files: Mapping[str, str]) -> Concerned:
             [] if directory == "tests/integration" else [path for path in files if path.startswith(f"{directory}/")]
         )
         deploys = "playbooks/site.yml" in used(test)
-        roles = [f"roles/{name}" for name in carried("inventories/lab/site.yml", files)] if deploys else []
+        roles = [f"roles/{name}" for name in site_services("inventories/lab/site.yml", files)] if deploys else []
         return [*SHARED_BY_INTEGRATION, *(path for path in siblings if "/test_" not in path), *roles]
 
     names = sorted(path.split("/")[1] for path in files if re.fullmatch("molecule/[^/]+/converge.yml", path))
     tests = sorted(path for path in files if re.fullmatch(r"tests/integration/(.+/)?test_\w+\.py", path))
-    return Concerned(
+    return Affected(
         {name: reason for name in names if (reason := dependency_chain(f"molecule/{name}", *SHARED))},
         {test: reason for test in tests if (reason := dependency_chain(test, *fixtures(test)))},
     )
 
 
-def part(path: str) -> str:
+def component(path: str) -> str:
     """Return a file's component: a role, scenario, inventory, the lab, the code that reads it, or the file itself."""
     reader = next((reader for data, reader in READERS.items() if path.startswith(data)), None)
-    together = TOGETHER.match(path)
+    together = COMPONENT.match(path)
     return reader or (together[1] if together else path)
 
 
@@ -131,20 +131,20 @@ def uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
         names = re.findall(r"""["'/](\w+)(?:\.yml)?(?=["'\s]|$)""", text)
         yield from (file for name in names if (file := f"playbooks/{name}.yml") in files)
     if path.endswith("/tasks/main.yml"):
-        descriptor = f"{part(path)}/meta/service.yml"
+        descriptor = f"{component(path)}/meta/service.yml"
         yield descriptor
         yield from (f"roles/{name}" for name in yaml.safe_load(files.get(descriptor, "{}")).get("after", ()))
     if re.fullmatch("inventories/[^/]+/site.yml", path):
-        yield from (f"roles/{name}/meta/service.yml" for name in carried(path, files))
+        yield from (f"roles/{name}/meta/service.yml" for name in site_services(path, files))
     if re.fullmatch("molecule/[^/]+/converge.yml", path):
         inventory = re.search(r"/inventories/(\w+)", files[path.replace("converge.yml", "molecule.yml")])
         site = f"inventories/{inventory[1] if inventory else 'lab'}/site.yml"
         yield site
         if "playbooks/site.yml" in text:
-            yield from (f"roles/{name}" for name in carried(site, files))
+            yield from (f"roles/{name}" for name in site_services(site, files))
 
 
-def carried(site: str, files: Mapping[str, str]) -> Iterator[str]:
+def site_services(site: str, files: Mapping[str, str]) -> Iterator[str]:
     """List the services on the hosts of a site."""
     for pool in yaml.safe_load(files[site])["pools"].values():
         yield from pool.get("services", ())
@@ -174,21 +174,21 @@ def git(*words: str) -> list[str]:
     return [path for path in output.split("\0") if path]
 
 
-def since(commit: str) -> Concerned:
+def since(commit: str) -> Affected:
     """Return the tests affected since a commit. Raises LookupError for an unknown commit or an invalid file."""
     try:
         new = git("ls-files", "-z", "--others", "--exclude-standard")
         changed = git("diff", "-z", "--name-only", "--no-renames", "--merge-base", commit, "--")
         paths = [path for path in (*git("ls-files", "-z"), *new) if (ROOT / path).is_file()]
         files = {path: (ROOT / path).read_text(encoding="utf-8", errors="replace") for path in paths}
-        return concerned({*changed, *new}, files)
+        return find_affected({*changed, *new}, files)
     except subprocess.CalledProcessError as error:
         raise LookupError(f"revision {commit}: {error.stderr.strip()}") from error
     except (SyntaxError, yaml.YAMLError) as error:
         raise LookupError(f"cannot parse a file: {error}") from error
 
 
-def explain(selection: Concerned) -> Iterator[str]:
+def explain(selection: Affected) -> Iterator[str]:
     """Yield a line for each scenario, with its typical duration, and for each integration test, then the totals."""
     catalog = scenarios.load()
     minutes = {name: catalog[name].minutes for name in selection.scenarios}

@@ -11,7 +11,7 @@ from typing import Any
 from tests.lab.running import RunningLab
 
 
-def asked(lab: RunningLab, query: str, server: str = "") -> list[dict[str, Any]]:
+def instant_query(lab: RunningLab, query: str, server: str = "") -> list[dict[str, Any]]:
     """Run an instant query and return the series. server: a host name; defaults to the first server."""
     server = server or lab.group("prometheus")[0]
     client = "--http.config.file=/etc/holdfast/prometheus/client.yml"

@@ -17,7 +17,7 @@ from typing import Any
 from tests.chaos import services
 from tests.chaos.faults import await_sync
 from tests.chaos.ledger import Ledger, writing
-from tests.lab.running import PROGRAMS, RunningLab
+from tests.lab.running import BIN_DIRECTORY, RunningLab
 
 
 @dataclass(frozen=True)
@@ -25,7 +25,7 @@ class Holdfast:
     lab: RunningLab
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        return self.lab.command(PROGRAMS / "holdfast", "--site", self.lab.site, *arguments, COLUMNS="80")
+        return self.lab.command(BIN_DIRECTORY / "holdfast", "--site", self.lab.site, *arguments, COLUMNS="80")
 
     def __call__(self, *arguments: str, code: int = 0) -> str:
         """Run a command, assert that it exits with `code`, and return its output."""
@@ -56,7 +56,7 @@ class Holdfast:
 
 
 @contextmanager
-def losing_nothing(lab: RunningLab, names: list[str], host: str = "app-c1") -> Iterator[list[str]]:
+def assert_no_lost_writes(lab: RunningLab, names: list[str], host: str = "app-c1") -> Iterator[list[str]]:
     """Write to each service continuously, then assert that each member has every acknowledged write.
 
     On exit, the yielded list has a line for each service with the number of writes and the longest pause between two.

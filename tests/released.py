@@ -23,7 +23,7 @@ from tests.chaos.services.postgresql import PostgreSQL
 from tests.chaos.services.rabbitmq import RabbitMQ
 from tests.chaos.services.redis import Redis
 from tests.lab.running import ROOT, RunningLab, running
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 #: The release that deploys each site.
 RELEASES = {"lab": "f6f0da5", "full": "ff3bdb2"}
@@ -106,8 +106,8 @@ def deploy(lab: RunningLab) -> None:
 def upgrade(lab: RunningLab) -> None:
     """Run this checkout twice with the release's inventory. The second run must change nothing."""
     argv = ["ansible-playbook", "-i", str(released_inventory(lab)), "playbooks/site.yml"]
-    print(good(lab.command(*argv, "--diff")))
-    unchanged(lab.command(*argv))
+    print(assert_succeeded(lab.command(*argv, "--diff")))
+    assert_unchanged(lab.command(*argv))
 
 
 if __name__ == "__main__":

@@ -38,7 +38,7 @@ def site(*services: str) -> dict[str, Any]:
     return SITE | {"pools": {"data": {"tier": "data", "services": list(services), "hosts": hosts}}}
 
 
-def shown(
+def evaluate_in_role(
     directory: Path, role: str, inventory: Mapping[str, Any], shows: Mapping[str, str], **variables: Any
 ) -> dict[str, Any]:
     """Evaluate expressions, or templates of the role (a path below `templates`), on the inventory's first host.
@@ -93,7 +93,7 @@ def shown(
     return results
 
 
-def program(path: str) -> ModuleType:
+def load_script(path: str) -> ModuleType:
     """Import a script that a role installs on hosts. path: relative to `roles`."""
     loader = SourceFileLoader(Path(path).name.replace("-", "_"), str(ROOT / "roles" / path))
     spec = spec_from_loader(loader.name, loader)

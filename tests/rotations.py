@@ -33,14 +33,14 @@ def within(phase: str, task: str) -> Point:
     return lambda output: task in output.partition(f"Enter {phase}")[2]
 
 
-def asked(secrets: str, **more: Any) -> list[str]:
+def rotation_options(secrets: str, **more: Any) -> list[str]:
     """Return the options to rotate these comma-separated secrets. more: additional variables."""
     return ["--extra-vars", json.dumps({"rotate_secret": secrets, **more})]
 
 
 def rotate(lab: RunningLab, secrets: str, *options: str, **more: Any) -> subprocess.CompletedProcess[str]:
     """Run a rotation until it completes or fails."""
-    return lab.play(PLAYBOOK, *asked(secrets, **more), *options)
+    return lab.play(PLAYBOOK, *rotation_options(secrets, **more), *options)
 
 
 @dataclass
@@ -53,7 +53,7 @@ class Rotations:
     def options(self, secrets: str, **more: Any) -> list[str]:
         """Return run options that update all writer hosts, including one that the site does not list as a client."""
         files = f"{{{{ {[dict(self.file)]} if inventory_hostname in {list(WRITERS)} else [] }}}}"
-        return asked(secrets, credentials_files=files, **more)
+        return rotation_options(secrets, credentials_files=files, **more)
 
     def prepare(self) -> None:
         """Write the credential file on the writer hosts."""
@@ -66,22 +66,22 @@ class Rotations:
 
     def killed(self, secrets: str, when: Point, after: float = 0, **more: Any) -> None:
         """Kill a run and all of its child processes `after` seconds after a point."""
-        self.lab.killed(PLAYBOOK, *self.options(secrets, **more), when=when, after=after)
+        self.lab.play_and_kill(PLAYBOOK, *self.options(secrets, **more), when=when, after=after)
 
-    def killed_along(self, secrets: str, points: Iterable[tuple[Point, float]]) -> int:
+    def kill_at_each(self, secrets: str, points: Iterable[tuple[Point, float]]) -> int:
         """Kill successive runs at successive points, then complete the rotation. Returns the number of kills."""
         kills = 0
         for when, after in points:
-            if when == JOURNALED[-1] and not self.under_way():  # the previous run finished just before the kill
+            if when == JOURNALED[-1] and not self.is_in_progress():  # the previous run finished just before the kill
                 break
             self.killed(secrets, when, after)
             kills += 1
             print(f"killed {kills} times", flush=True)
-        if self.under_way():
+        if self.is_in_progress():
             result = self.rotate(secrets)
             assert result.returncode == 0, result.stdout[-3000:]
         return kills
 
-    def under_way(self) -> bool:
+    def is_in_progress(self) -> bool:
         """Return whether any rotation is in progress."""
         return "' done, '" in self.lab.play(ROOT / "playbooks/secrets.yml").stdout

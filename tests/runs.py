@@ -9,12 +9,12 @@ import re
 import subprocess
 
 
-def good(done: subprocess.CompletedProcess[str]) -> str:
+def assert_succeeded(done: subprocess.CompletedProcess[str]) -> str:
     """Assert that a run succeeded and return its output."""
     assert done.returncode == 0, done.stdout[-6000:] + done.stderr[-2000:]
     return done.stdout
 
 
-def unchanged(done: subprocess.CompletedProcess[str]) -> None:
+def assert_unchanged(done: subprocess.CompletedProcess[str]) -> None:
     """Assert that a run succeeded and changed nothing."""
-    assert re.findall(r"^total +\d+ +(\d+)", good(done), re.MULTILINE) == ["0"], done.stdout[-3000:]
+    assert re.findall(r"^total +\d+ +(\d+)", assert_succeeded(done), re.MULTILINE) == ["0"], done.stdout[-3000:]

@@ -72,12 +72,16 @@ def export() -> None:
     subprocess.run(["git", "init", "--quiet"], cwd=EXPORT, check=True)
     core = ".".join(metadata.version("ansible-core").split(".")[:2])
     (EXPORT / "tests/sanity").mkdir(parents=True)
-    names = [f"{path} pylint:disallowed-name" for path in sorted(shipped) if path.suffix == ".py" and throws_away(path)]
+    names = [
+        f"{path} pylint:disallowed-name"
+        for path in sorted(shipped)
+        if path.suffix == ".py" and assigns_underscore(path)
+    ]
     text = "\n".join([IGNORED.read_text(encoding="utf-8").rstrip(), *names, ""])
     (EXPORT / f"tests/sanity/ignore-{core}.txt").write_text(text, encoding="utf-8")
 
 
-def throws_away(path: Path) -> bool:
+def assigns_underscore(path: Path) -> bool:
     """Return whether a file assigns unused values to `_`, a name that ansible-test reserves for gettext."""
     tree = ast.parse((ROOT / path).read_text(encoding="utf-8"))
     names = (node for node in ast.walk(tree) if isinstance(node, ast.Name))
@@ -98,7 +102,7 @@ def prepare_home() -> None:
             ours.symlink_to(theirs)
 
 
-def ask_the_index() -> None:
+def use_package_index() -> None:
     """Make ansible-test install releases from the package index instead of commits from other URLs."""
     for path in (Path(ansible_test.__file__).parent / "_data/requirements").glob("sanity.*.txt"):
         text = path.read_text(encoding="utf-8")
@@ -134,7 +138,7 @@ def main(tests: list[str]) -> int:
     """Run the given tests, or all that this machine can run."""
     export()
     prepare_home()
-    ask_the_index()
+    use_package_index()
     skipped = {} if tests else {name: reason_text for name, reason_text in SKIPPED.items() if not shutil.which(name)}
     options = [f"--test={name}" for name in tests] + [f"--skip-test={name}" for name in skipped]
     environment = os.environ | {

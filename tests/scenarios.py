@@ -27,7 +27,7 @@ class Scenario:
 
     def missing(self) -> str:
         """Return why this machine cannot run the scenario, or an empty string if it can."""
-        reason = vendor.lacking(self.vendor) if self.vendor else ""
+        reason = vendor.unavailable_reason(self.vendor) if self.vendor else ""
         return f"{self.vendor}: {reason}" if reason else ""
 
 

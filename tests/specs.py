@@ -38,7 +38,7 @@ def ports(descriptor: Path) -> Mapping[str, Any]:
     return declared
 
 
-def shown(value: Any, option: Mapping[str, Any], given: Mapping[str, Any], roles: Path = ROLES) -> Any:
+def documented_default(value: Any, option: Mapping[str, Any], given: Mapping[str, Any], roles: Path = ROLES) -> Any:
     """Convert a default for the specification, because `ansible-doc` cannot show a template.
 
     For a string, return the expression itself. For a number, boolean or choice, return its value when the site sets
@@ -69,13 +69,13 @@ def comments(text: str) -> dict[str, str]:
     return {name: " ".join(line.lstrip("# ") for line in above.splitlines()) for above, name in matches}
 
 
-def kind(value: Any) -> str:
+def infer_type(value: Any) -> str:
     """Infer the option type from a value; a template could have any type."""
     kinds = {bool: "bool", int: "int", list: "list", dict: "dict"}
     return kinds.get(type(value), "str")
 
 
-def written(role: Path) -> str:
+def render_specification(role: Path) -> str:
     """Return the specification of a role, with all variables of its defaults and no others."""
     text = (role / "defaults/main.yml").read_text(encoding="utf-8")
     defaults, descriptions = yaml.safe_load(text) or {}, comments(text)
@@ -84,8 +84,8 @@ def written(role: Path) -> str:
     options = main.get("options") or {}
     main["options"] = {}
     for name, value in defaults.items():
-        option = options.get(name) or {"description": descriptions.get(name, ""), "type": kind(value)}
-        default = shown(value, option, defaults, role.parent)
+        option = options.get(name) or {"description": descriptions.get(name, ""), "type": infer_type(value)}
+        default = documented_default(value, option, defaults, role.parent)
         rest = {key: part for key, part in option.items() if key != "default"}
         main["options"][name] = rest | ({} if default is None else {"default": default})
     return "---\n" + yaml.dump(specification, Dumper=Dumper, sort_keys=False, width=120, allow_unicode=True)
@@ -96,7 +96,7 @@ def main() -> None:
     for role in [ROLES / name for name in sys.argv[1:]] or sorted(
         path.parents[1] for path in ROLES.glob("*/defaults/main.yml")
     ):
-        (role / "meta/argument_specs.yml").write_text(written(role), encoding="utf-8")
+        (role / "meta/argument_specs.yml").write_text(render_specification(role), encoding="utf-8")
 
 
 if __name__ == "__main__":

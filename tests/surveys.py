@@ -30,7 +30,7 @@ def host(zone: str, error: str = "", more: dict[str, Any] | None = None, **membe
     }
 
 
-def carriers(survey: dict[str, Any]) -> dict[str, list[str]]:
+def hosts_by_service(survey: dict[str, Any]) -> dict[str, list[str]]:
     hosts: dict[str, list[str]] = {}
     for name, report in survey.items():
         for service in report["expected"]:

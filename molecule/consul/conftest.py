@@ -17,8 +17,10 @@ from tests.integration.conftest import ROOT, RunningLab
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 #: Resets a host as if it had never been a member, except for the binary.
-EMPTY = "systemctl stop consul; rm -rf /var/lib/consul/*"
-REACH = "export CONSUL_HTTP_ADDR=https://{address}:8501 CONSUL_CACERT=/etc/holdfast/ca.crt CONSUL_HTTP_TOKEN=$(cat)"
+WIPE_DATA = "systemctl stop consul; rm -rf /var/lib/consul/*"
+CLI_ENVIRONMENT = (
+    "export CONSUL_HTTP_ADDR=https://{address}:8501 CONSUL_CACERT=/etc/holdfast/ca.crt CONSUL_HTTP_TOKEN=$(cat)"
+)
 API = """
 import json, ssl, sys, urllib.error, urllib.request
 url, method, body, token = json.load(sys.stdin)
@@ -45,7 +47,7 @@ class Consul:
 
     def cli(self, command: str, host: str = MEMBERS[0], *, token: str | None = None, check: bool = True) -> str:
         """Run `consul` against the local server and return its output. Uses the management token by default."""
-        environment = REACH.format(address="127.0.0.1")
+        environment = CLI_ENVIRONMENT.format(address="127.0.0.1")
         secret = self.management if token is None else token
         return self.lab.run(host, f"{environment}; consul {command} 2>&1", secret, check=check).strip()
 
@@ -63,7 +65,7 @@ class Consul:
         """Return the name of the leader."""
         return next(name for name, role in self.peers(host).items() if role == "leader")
 
-    def whole(self, host: str = MEMBERS[0]) -> bool:
+    def is_healthy(self, host: str = MEMBERS[0]) -> bool:
         """Return whether all servers are voters and one is the leader."""
         return sorted(self.peers(host).values()) == ["follower", "follower", "leader"]
 
@@ -71,7 +73,7 @@ class Consul:
         """Run one of the site's playbooks, by default for the servers only."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", tags, *options)
 
-    def resolves(self, name: str, host: str) -> set[str]:
+    def resolve(self, name: str, host: str) -> set[str]:
         """Return the addresses that a name resolves to through a host's system resolver."""
         return {line.split()[0] for line in self.lab.run(host, f"getent ahostsv4 {name}", check=False).splitlines()}
 
@@ -82,6 +84,6 @@ def consul(lab: RunningLab) -> Consul:
     return Consul(lab)
 
 
-def shop(consul: Consul) -> str:
+def shop_token(consul: Consul) -> str:
     """Return the token in the credential file of the shop application on app-c1."""
     return str(json.loads(consul.lab.run("app-c1", "cat /etc/shop/consul.json"))["password"])

@@ -141,7 +141,7 @@ ROWS = [
 ]  # fmt: skip
 
 
-def _named(value: Any, name: str) -> Any:
+def _with_name(value: Any, name: str) -> Any:
     return json.loads(json.dumps(value).replace("NAME", name))
 
 
@@ -157,16 +157,16 @@ def variables(stage: str) -> dict[str, Any]:
             result[row.variable][row.key] = declared[0]
         elif declared:
             result[row.variable].append(declared[0])
-    return dict(_named(result, name))
+    return dict(_with_name(result, name))
 
 
-def _holds(live: Any, expected: Any, key: str = "") -> bool:
+def _matches(live: Any, expected: Any, key: str = "") -> bool:
     if expected is None:
         return live in (None, "", [], {})
     if isinstance(expected, dict):
-        return isinstance(live, dict) and all(_holds(live.get(key), item, key) for key, item in expected.items())
+        return isinstance(live, dict) and all(_matches(live.get(key), item, key) for key, item in expected.items())
     if isinstance(expected, list):
-        return isinstance(live, list) and len(live) == len(expected) and all(map(_holds, live, expected))
+        return isinstance(live, list) and len(live) == len(expected) and all(map(_matches, live, expected))
     return str(live).startswith(expected) if key == "Description" else bool(live == expected)
 
 
@@ -189,7 +189,7 @@ def differences(get: Callable[[str], Any], stage: str) -> list[str]:
     mismatches = []
     for row in ROWS:
         declared, live = None if number is None else row.stages[number], _read(get, row, name)
-        if not (_holds(live, _named(declared[1], name)) if declared else live is None):
+        if not (_matches(live, _with_name(declared[1], name)) if declared else live is None):
             mismatches.append(f"{row.path}: {live}")
         if stage == "renamed" and "NAME" in row.path + row.key and (old := _read(get, row, "till")):
             mismatches.append(f"{row.path} under its old name: {old}")

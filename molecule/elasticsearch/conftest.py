@@ -20,7 +20,7 @@ from tests.waiting import eventually
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 APP = "app-c1"
 #: Resets a host to its state before the first deployment, except for the packages.
-EMPTY = (
+WIPE = (
     "systemctl disable -q --now elasticsearch holdfast-backup-elasticsearch.timer;"
     " rm -rf /var/lib/elasticsearch/* /var/lib/holdfast/{elasticsearch,backup/elasticsearch}"
 )
@@ -35,15 +35,15 @@ class Search(Elasticsearch):
         credentials = json.loads(self.lab.run(APP, "cat /etc/shop/elasticsearch.json"))
         return credentials["user"], credentials["password"]
 
-    def ask(
+    def app_request(
         self, path: str, method: str = "GET", body: Any = None, *, host: str = MEMBERS[0], login: tuple[str, str]
     ) -> tuple[int, Any]:
         """Send a request from the application host, and return the status and the response."""
         return self.request(APP, host, login, path, method=method, body=body)
 
-    def known(self, path: str, host: str = MEMBERS[0]) -> Any:
+    def admin_get(self, path: str, host: str = MEMBERS[0]) -> Any:
         """Send a GET request as the administrator, and return the response."""
-        status, response = self.ask(path, host=host, login=self.admin)
+        status, response = self.app_request(path, host=host, login=self.admin)
         assert status == 200, response
         return response
 
@@ -51,24 +51,24 @@ class Search(Elasticsearch):
         """Index documents as the application user."""
         for item in items:
             endpoint = f"/{name}/_doc/{item}?refresh=true&wait_for_active_shards=2&timeout=30s"
-            status, response = self.ask(endpoint, "PUT", {"item": item}, login=self.shop)
+            status, response = self.app_request(endpoint, "PUT", {"item": item}, login=self.shop)
             assert status in (200, 201), response
 
     def items(self, name: str, host: str = MEMBERS[0]) -> set[str]:
         """Return the items that the application user finds in an index."""
-        status, response = self.ask(f"/{name}/_search?size=1000", host=host, login=self.shop)
+        status, response = self.app_request(f"/{name}/_search?size=1000", host=host, login=self.shop)
         assert status == 200, response
         return {hit["_source"]["item"] for hit in response["hits"]["hits"]}
 
     def drop(self, name: str) -> None:
         """Delete an index, as the administrator."""
-        assert self.ask(f"/{name}?ignore_unavailable=true", "DELETE", login=self.admin)[0] == 200
+        assert self.app_request(f"/{name}?ignore_unavailable=true", "DELETE", login=self.admin)[0] == 200
 
-    def whole(self) -> None:
+    def wait_healthy(self) -> None:
         """Wait until all members have joined and the cluster is green."""
-        eventually(lambda: not self.trouble(), 240, "the cluster is healthy")
+        eventually(lambda: not self.sync_problem(), 240, "the cluster is healthy")
 
-    def began(self, host: str) -> str:
+    def start_time(self, host: str) -> str:
         """Return the start time of a member's server process."""
         return self.lab.run(host, "systemctl show -P ExecMainStartTimestampMonotonic elasticsearch").strip()
 

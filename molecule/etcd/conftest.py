@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
+from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 
@@ -39,7 +39,7 @@ class Etcd:
         names = {item["ID"]: item["name"] for item in json.loads(self.ctl("member list -w json"))["members"]}
         return str(names[statuses[0]["Status"]["leader"]])
 
-    def copies(self, host: str = "") -> dict[str, Any]:
+    def last_backup(self, host: str = "") -> dict[str, Any]:
         """Return the result of the last backup run on a member, by default the leader."""
         return dict(json.loads(self.lab.run(host or self.leader(), "cat /var/lib/holdfast/backup/etcd/last.json")))
 
@@ -50,7 +50,7 @@ class Etcd:
 
     def argv(self, name: str, *options: str, inventory: Path | None = None) -> list[str]:
         """Return the command line that runs one of the site's playbooks for etcd only."""
-        program, playbook = PROGRAMS / "ansible-playbook", ROOT / "playbooks" / f"{name}.yml"
+        program, playbook = BIN_DIRECTORY / "ansible-playbook", ROOT / "playbooks" / f"{name}.yml"
         return [str(program), "-i", str(inventory or self.lab.inventory), str(playbook), "--tags", "etcd", *options]
 
     def play(self, name: str, *options: str, inventory: Path | None = None) -> subprocess.CompletedProcess[str]:
@@ -62,7 +62,7 @@ class Etcd:
 
     def killed(self, name: str, task: str, *options: str) -> None:
         """Run a playbook, and kill the controller and its child processes one second after `task` starts."""
-        self.lab.killed(ROOT / "playbooks" / f"{name}.yml", "--tags", "etcd", *options, when=task, after=1)
+        self.lab.play_and_kill(ROOT / "playbooks" / f"{name}.yml", "--tags", "etcd", *options, when=task, after=1)
 
 
 @pytest.fixture(scope="session")

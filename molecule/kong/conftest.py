@@ -20,9 +20,9 @@ from typing import Any
 
 import pytest
 
-from tests.asking import asked
+from tests.http_load import continuous_requests
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 PORTS = (8098, 8099)
@@ -58,28 +58,28 @@ print(urllib.request.urlopen(request, context=tls, timeout=30).read().decode() o
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     """An HTTP response."""
 
     status: int
     body: str
 
     @property
-    def asked(self) -> dict[str, str]:
+    def echo(self) -> dict[str, str]:
         """The request as the backend received it."""
         request: dict[str, str] = json.loads(self.body)
         return request
 
 
 @dataclass(frozen=True)
-class Gate:
+class Gateway:
     """A client for the Kong hosts that runs on the test machine."""
 
     lab: RunningLab
     hosts: list[str]
     trust: ssl.SSLContext = field(repr=False)
 
-    def get(self, host: str, name: str, path: str = "/", headers: Mapping[str, str] | None = None) -> Answer:
+    def get(self, host: str, name: str, path: str = "/", headers: Mapping[str, str] | None = None) -> Response:
         """Request a path of a virtual host from one Kong host."""
         server = f"{name}.gate.internal"
         plain = socket.create_connection((self.lab.address(host), 8443), timeout=10)
@@ -88,15 +88,15 @@ class Gate:
         try:
             connection.request("GET", path, headers={"Host": server, **(headers or {})})
             response = connection.getresponse()
-            return Answer(response.status, response.read().decode())
+            return Response(response.status, response.read().decode())
         finally:
             connection.close()
 
-    def office(self, host: str, path: str = "/", key: str = "") -> Answer:
+    def office(self, host: str, path: str = "/", key: str = "") -> Response:
         """Request a path of the `office` service, with an optional API key."""
         return self.get(host, "office", path, {"apikey": key} if key else {})
 
-    def anywhere(self, key: str) -> int:
+    def request_with_failover(self, key: str) -> int:
         """Send a request like a browser: try the next address if the connection fails before a response."""
         for host in random.sample(self.hosts, len(self.hosts)):
             try:
@@ -114,7 +114,7 @@ class Gate:
         request = [method or ("GET" if body is None else "POST"), f"https://127.0.0.1:8444{path}", body]
         return json.loads(self.lab.run(host, f"python3 -c '{ADMIN}'", json.dumps(request)))
 
-    def loaded(self) -> set[str]:
+    def config_hashes(self) -> set[str]:
         """Return the hashes of the configurations that the members have loaded."""
         return {str(self.admin(host, "/status")["configuration_hash"]) for host in self.hosts}
 
@@ -124,10 +124,10 @@ class Gate:
 
 
 @pytest.fixture(scope="session")
-def gate(lab: RunningLab) -> Iterator[Gate]:
+def gate(lab: RunningLab) -> Iterator[Gateway]:
     """The Kong hosts, each with two backends."""
     hosts = lab.group("kong")
-    gateway = Gate(lab, hosts, ssl.create_default_context(cadata=lab.run(hosts[0], "cat /etc/holdfast/ca.crt")))
+    gateway = Gateway(lab, hosts, ssl.create_default_context(cadata=lab.run(hosts[0], "cat /etc/holdfast/ca.crt")))
     for host in hosts:
         lab.run(host, "cat >/run/behind.py", SERVER)
         for port in PORTS:
@@ -156,25 +156,25 @@ consumers:
 """
 
 
-def deck_file_is_served(gate: Gate, directory: Path) -> None:
+def assert_deck_file_is_served(gate: Gateway, directory: Path) -> None:
     """Add a decK file and remove it again. Its route is never served without a key."""
     (directory / "kong.yml").write_text(DECK, encoding="utf-8")
     variables = {"kong_deck_files": [str(directory / "kong.yml")], "kong_deck_env": {"DECK_KEY": "Key-Of-The-File"}}
-    with asked(gate.hosts, lambda member: gate.office(member, "/brought").status) as statuses:
-        assert "Key-Of-The-File" not in good(gate.play("site", "--diff", "-e", json.dumps(variables)))
-        assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").asked["path"] == "/x"
-        unchanged(gate.play("site", "-e", json.dumps(variables)))
-        good(gate.play("site"))
+    with continuous_requests(gate.hosts, lambda member: gate.office(member, "/brought").status) as statuses:
+        assert "Key-Of-The-File" not in assert_succeeded(gate.play("site", "--diff", "-e", json.dumps(variables)))
+        assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").echo["path"] == "/x"
+        assert_unchanged(gate.play("site", "-e", json.dumps(variables)))
+        assert_succeeded(gate.play("site"))
     assert set(statuses) == {401}, statuses
     assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").status == 401
 
 
-def rotated(gate: Gate, *options: str) -> None:
+def rotate_key_under_load(gate: Gateway, *options: str) -> None:
     """Rotate an API key while clients send requests with the key that is current at the time."""
     old_key, keys = gate.key(), [gate.key()]
     # 200 requests per second on an idle machine.
-    with asked(gate.hosts * 3, lambda member: gate.office(member, "/", keys[-1]).status) as statuses:
-        run = threading.Thread(target=lambda: good(gate.lab.make("rotate", "SECRET=kong/office", *options)))
+    with continuous_requests(gate.hosts * 3, lambda member: gate.office(member, "/", keys[-1]).status) as statuses:
+        run = threading.Thread(target=lambda: assert_succeeded(gate.lab.make("rotate", "SECRET=kong/office", *options)))
         run.start()
         while run.is_alive():
             keys.append(gate.key())

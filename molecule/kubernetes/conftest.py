@@ -30,12 +30,12 @@ class Cluster:
         """Run kubectl on a control plane node and return its output."""
         return self.lab.run(host, f"{KUBECTL} {arguments}", stdin, check=check, timeout=300)
 
-    def empty(self, namespace: str) -> None:
+    def reset_namespace(self, namespace: str) -> None:
         """Recreate a namespace, so that it has no objects from an earlier test."""
         self.kubectl(f"delete namespace {namespace} --ignore-not-found --wait")
         self.kubectl(f"create namespace {namespace}")
 
-    def live(self, arguments: str) -> Any:
+    def get_json(self, arguments: str) -> Any:
         """Return an object or a list of objects from the API."""
         return json.loads(self.kubectl(f"get -o json {arguments}"))
 

@@ -16,9 +16,9 @@ from molecule.kubernetes.conftest import Cluster
 LABELS = {"app": "web"}
 
 
-def coredns(cluster: Cluster) -> str:
+def coredns_image(cluster: Cluster) -> str:
     """Return the CoreDNS image."""
-    deployment = cluster.live("-n kube-system deployment coredns")
+    deployment = cluster.get_json("-n kube-system deployment coredns")
     return str(deployment["spec"]["template"]["spec"]["containers"][0]["image"])
 
 
@@ -59,20 +59,20 @@ def manifests(image: str, namespace: str) -> list[dict[str, Any]]:
 
 
 @contextmanager
-def servers(cluster: Cluster, namespace: str) -> Iterator[dict[str, Any]]:
+def web_servers(cluster: Cluster, namespace: str) -> Iterator[dict[str, Any]]:
     """Run the web servers and yield their pods by node name."""
-    manifest = {"apiVersion": "v1", "kind": "List", "items": manifests(coredns(cluster), namespace)}
+    manifest = {"apiVersion": "v1", "kind": "List", "items": manifests(coredns_image(cluster), namespace)}
     cluster.kubectl("apply -f -", json.dumps(manifest))
     try:
         cluster.kubectl(f"-n {namespace} rollout status daemonset/web --timeout=180s")
-        pods = cluster.live(f"-n {namespace} pods")["items"]
+        pods = cluster.get_json(f"-n {namespace} pods")["items"]
         yield {pod["spec"]["nodeName"]: pod for pod in pods}
     finally:
         cluster.kubectl(f"delete namespace {namespace}")
 
 
 # Fetches URLs, resolving names through the cluster DNS, and prints each response or error.
-ASK = """
+FETCH_SCRIPT = """
 import json, socket, struct, sys, urllib.request
 server, urls = json.load(sys.stdin)
 def resolve(host):
@@ -95,7 +95,7 @@ print(json.dumps([ask(url) for url in urls]))
 """
 
 
-def answers(cluster: Cluster, pod: Any, urls: list[str]) -> list[str]:
+def fetch_from_pod(cluster: Cluster, pod: Any, urls: list[str]) -> list[str]:
     """Fetch URLs from inside a pod and return the responses."""
-    server = cluster.live("-n kube-system service kube-dns")["spec"]["clusterIP"]
-    return list(cluster.in_pod(pod["spec"]["nodeName"], pod["metadata"]["uid"], ASK, [server, urls]))
+    server = cluster.get_json("-n kube-system service kube-dns")["spec"]["clusterIP"]
+    return list(cluster.in_pod(pod["spec"]["nodeName"], pod["metadata"]["uid"], FETCH_SCRIPT, [server, urls]))

@@ -30,30 +30,30 @@ class Logs(Elasticsearch):
         """Run one of the collection's playbooks with extra variables."""
         return self.lab.play(ROOT / f"playbooks/{playbook}.yml", *options, "-e", json.dumps(variables))
 
-    def say(self, host: str, text: str, *options: str) -> None:
+    def write_log(self, host: str, text: str, *options: str) -> None:
         """Write a record to a host's journal."""
         self.lab.run(host, f"logger {shlex.join(options)} -- {shlex.quote(text)}")
 
-    def found(self, text: str, size: int = 10) -> list[dict[str, Any]]:
+    def search(self, text: str, size: int = 10) -> list[dict[str, Any]]:
         """Return the log records that contain this phrase."""
         query = {"size": size, "query": {"match_phrase": {"message": text}}}
         # The preference routes every search to the same shard copies.
         response = self.api(self.members[0], "/holdfast-logs-*/_search?preference=one", "POST", query)
         return [hit["_source"] for hit in response["hits"]["hits"]] if response else []
 
-    def line(self, text: str, seconds: float = 60) -> dict[str, Any]:
+    def wait_for_record(self, text: str, seconds: float = 60) -> dict[str, Any]:
         """Wait for the only log record that contains this phrase, and return it."""
-        eventually(lambda: bool(self.found(text)), seconds, f"{text!r} is searchable", pause=0.5)
-        [only] = self.found(text)
+        eventually(lambda: bool(self.search(text)), seconds, f"{text!r} is searchable", pause=0.5)
+        [only] = self.search(text)
         return only
 
-    def audited(self, user: str) -> list[dict[str, Any]]:
+    def audit_events(self, user: str) -> list[dict[str, Any]]:
         """Return a user's events from the Kubernetes audit log."""
         query = {"query": {"term": {"user.username": user}}, "_source": ["host", "service", "verb", "tier"]}
         response = self.api(self.members[0], "/holdfast-logs-audit-*/_search", "POST", query)
         return [hit["_source"] for hit in response["hits"]["hits"]] if response else []
 
-    def told(self, text: str) -> tuple[int, int]:
+    def count_records(self, text: str) -> tuple[int, int]:
         """Return the number of records with this phrase, and the number of distinct values of their field `number`."""
         self.api(self.members[0], "/holdfast-logs-*/_refresh", "POST")
         body = {

@@ -52,7 +52,7 @@ for listener in sys.argv[1:] or ["127.0.0.1:8098", "127.0.0.1:8099"]:
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     """An HTTP response."""
 
     status: int
@@ -76,7 +76,7 @@ class Edge:
 
     def get(
         self, host: str, name: str, path: str, login: tuple[str, str] | None = None, body: bytes = b"", **more: str
-    ) -> Answer:
+    ) -> Response:
         """Request a path of a site from one host, with POST if there is a body. Keyword arguments are headers."""
         server = f"{name}.{self.domain}"
         headers = {"Host": server, **more}
@@ -88,7 +88,7 @@ class Edge:
         try:
             connection.request("POST" if body else "GET", path, body or None, headers)
             response = connection.getresponse()
-            return Answer(response.status, {k.lower(): v for k, v in response.getheaders()}, response.read().decode())
+            return Response(response.status, {k.lower(): v for k, v in response.getheaders()}, response.read().decode())
         finally:
             connection.close()
 
@@ -103,7 +103,7 @@ def edge(lab: RunningLab) -> Edge:
     """The nginx hosts."""
     hosts = lab.group("nginx")
     trust = ssl.create_default_context(cadata=lab.run(hosts[0], "cat /etc/holdfast/ca.crt"))
-    return Edge(lab, hosts, str(lab.evaluated("site_domain")), trust)
+    return Edge(lab, hosts, str(lab.evaluate("site_domain")), trust)
 
 
 @pytest.fixture(scope="session")

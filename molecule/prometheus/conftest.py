@@ -14,7 +14,7 @@ import pytest
 
 from tests.alerts.pager import Pager, listening
 from tests.integration.conftest import RunningLab
-from tests.metrics import asked
+from tests.metrics import instant_query
 
 #: These tests depend on the hosts of this scenario's site. The `site` scenario has different hosts.
 collect_ignore = ["tests/test_prometheus.py"] if os.environ.get("HOLDFAST_SITE", "monitoring") != "monitoring" else []
@@ -22,7 +22,7 @@ SERVERS = ("watch-a1", "watch-b1")
 ALERTMANAGERS = ("tell-c1", *SERVERS)
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 #: Prints the status and body of a GET request, or the TLS error. Arguments: the URL, a client certificate and its key.
-ASK = """
+HTTP_GET_SCRIPT = """
 import ssl, sys, urllib.error, urllib.request
 context = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
 if sys.argv[2:]:
@@ -38,27 +38,27 @@ except OSError as error:
 
 
 @dataclass(frozen=True)
-class Watch:
+class Monitoring:
     """The monitoring servers of a running lab."""
 
     lab: RunningLab
     pager: Pager
 
-    def asked(self, server: str, query: str) -> list[dict[str, Any]]:
+    def query(self, server: str, query: str) -> list[dict[str, Any]]:
         """Run an instant query on a Prometheus server."""
-        return asked(self.lab, query, server)
+        return instant_query(self.lab, query, server)
 
-    def got(self, host: str, url: str, *certificate: str) -> str:
+    def http_get(self, host: str, url: str, *certificate: str) -> str:
         """Send a GET request from a host, without a password, and return the output."""
-        return self.lab.run(host, f"python3 - {' '.join([url, *certificate])}", ASK)
+        return self.lab.run(host, f"python3 - {' '.join([url, *certificate])}", HTTP_GET_SCRIPT)
 
-    def heard(self, alert: str, **labels: str) -> list[Mapping[str, Any]]:
+    def notifications(self, alert: str, **labels: str) -> list[Mapping[str, Any]]:
         """Return the notifications that the pager received for an alert, in order."""
-        return self.pager.heard(alert, **labels)
+        return self.pager.notifications(alert, **labels)
 
 
 @pytest.fixture(scope="session")
-def watch(lab: RunningLab) -> Iterator[Watch]:
+def watch(lab: RunningLab) -> Iterator[Monitoring]:
     """The monitoring servers, with a pager that receives their notifications."""
     with listening(lab) as pager:
-        yield Watch(lab, pager)
+        yield Monitoring(lab, pager)

@@ -37,19 +37,19 @@ class Cluster(RabbitMQ):
             body = {**persistent, "routing_key": queue, "payload": text}
             assert self.api(host, "/exchanges/app/amq.default/publish", "POST", body) == {"routed": True}
 
-    def take(self, queue: str, host: str = MEMBERS[0]) -> list[str]:
+    def consume(self, queue: str, host: str = MEMBERS[0]) -> list[str]:
         """Consume all messages from a queue."""
         request = {"count": 100000, "ackmode": "ack_requeue_false", "encoding": "auto"}
         messages: list[dict[str, Any]] = self.api(host, f"/queues/app/{queue}/get", "POST", request)
         return [message["payload"] for message in messages]
 
-    def started(self, host: str) -> str:
+    def start_time(self, host: str) -> str:
         """Return the start time of a member's server."""
         return self.lab.run(host, "systemctl show -P ExecMainStartTimestampMonotonic rabbitmq-server").strip()
 
-    def whole(self) -> None:
+    def wait_until_healthy(self) -> None:
         """Wait until all members are running and all replicas are in sync."""
-        eventually(lambda: not self.trouble(), 180, "the cluster is healthy", pause=1)
+        eventually(lambda: not self.sync_problem(), 180, "the cluster is healthy", pause=1)
 
 
 @pytest.fixture(scope="session")

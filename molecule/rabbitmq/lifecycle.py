@@ -66,7 +66,7 @@ def limits(**fields: int) -> dict[str, int]:
 
 VHOST = ("rabbitmq_vhosts", "life")
 SHOVEL = {"src-uri": "amqp:///life", "src-queue": "from", "dest-uri": "amqp:///life", "dest-queue": "to"}
-RIGHTS = [{"configure": "^a", "write": "^b", "read": "^c"}, {"configure": "^d", "write": "^e", "read": "^f"}]
+PERMISSIONS = [{"configure": "^a", "write": "^b", "read": "^c"}, {"configure": "^d", "write": "^e", "read": "^f"}]
 TOPICS = [{"write": "^a", "read": "^b"}, {"write": "^c", "read": "^d"}]
 KINDS = (
     Kind(
@@ -124,7 +124,7 @@ KINDS = (
     user(
         "permitted",
         "/permissions/life/{}",
-        *(({"permissions": {"life": rights}}, rights) for rights in RIGHTS),
+        *(({"permissions": {"life": rights}}, rights) for rights in PERMISSIONS),
         ({"permissions": {"life": {"read": "^f"}}}, {"configure": "", "write": "", "read": "^f"}),
     ),
     user(

@@ -16,7 +16,7 @@ from tests.integration.conftest import ROOT, RunningLab
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 CLI = "/usr/local/lib/holdfast/redis/cli"
 #: Resets a host to its state before Redis was deployed, except for the packages.
-EMPTY = (
+WIPE = (
     "systemctl disable -q --now redis-sentinel redis-server holdfast-backup-redis.timer;"
     " rm -rf /var/lib/redis/* /var/lib/holdfast/backup/redis /etc/redis/holdfast* /etc/holdfast/{redis,backup/redis}"
 )
@@ -51,11 +51,11 @@ class Redis:
         leader = self.primary()
         return [name for name in MEMBERS if name != leader]
 
-    def started(self, host: str, unit: str = "redis-server") -> str:
+    def start_time(self, host: str, unit: str = "redis-server") -> str:
         """Return the start time of a unit's main process."""
         return self.lab.run(host, f"systemctl show -P ExecMainStartTimestampMonotonic {unit}").strip()
 
-    def settled(self) -> bool:
+    def is_converged(self) -> bool:
         """Return whether there is one primary and all other members replicate from it."""
         leaders = {self.primary(host) for host in MEMBERS}
         if len(leaders) != 1:
@@ -69,7 +69,7 @@ class Redis:
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "redis", *options)
 
 
-def given_up(refused: subprocess.CompletedProcess[str]) -> tuple[str, str]:
+def confirm_data_loss(refused: subprocess.CompletedProcess[str]) -> tuple[str, str]:
     """Return the option that confirms losing the previous cluster, from the output of a refused run."""
     assert refused.returncode == 2
     match = re.search(r"site_give_up=(redis/[0-9a-f]+)", refused.stdout)

@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 
+from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.ledger import Entry
 from tests.chaos.services.postgresql import PostgreSQL
-from tests.chaos.unharmed import unharmed
 from tests.integration.conftest import RunningLab
 from tests.rotations import WRITERS, Rotations
 
@@ -24,7 +24,7 @@ FILE = "/etc/app/database.json"
 RATE = 50.0  # operations per second, per client
 APP = "postgresql/app_rw"
 #: Internal service secrets: each one's user, and whether it alternates between two users.
-OWN = {
+INTERNAL = {
     "postgresql/superuser": ("postgres", False),
     "postgresql/replication": ("replicator", True),
     "postgresql/rewind": ("rewind", False),
@@ -34,11 +34,11 @@ OWN = {
     "etcd/root": ("root", True),
 }
 #: Connection settings to omit: clients read credentials from a file, and use no timeouts as the machine may be busy.
-HASTY = ("user", "password", "connect_timeout", "tcp_user_timeout")
+OMITTED_SETTINGS = ("user", "password", "connect_timeout", "tcp_user_timeout")
 PKI = "/etc/holdfast/pki/postgresql/postgresql"
 TLS = f"-CAfile /etc/holdfast/ca.crt -cert {PKI}.crt -cert_chain {PKI}.crt -key {PKI}.key"
 
-Known = dict[str, tuple[str, str]]
+Credentials = dict[str, tuple[str, str]]
 
 
 @dataclass
@@ -49,65 +49,67 @@ class Rotation(Rotations):
     def service(self) -> PostgreSQL:
         return PostgreSQL(self.lab)
 
-    def known(self, *secrets: str) -> Known:
+    def current_credentials(self, *secrets: str) -> Credentials:
         """Return the current user and password of each secret."""
         entries = [
-            {"secret": path, "user": OWN[path][0], "own": True, "login": {}} if path in OWN else {"secret": path}
+            {"secret": path, "user": INTERNAL[path][0], "own": True, "login": {}}
+            if path in INTERNAL
+            else {"secret": path}
             for path in secrets
         ]
-        resolved = self.lab.evaluated(f"lookup('holdfast.platform.credentials', {entries})")
+        resolved = self.lab.evaluate(f"lookup('holdfast.platform.credentials', {entries})")
         return {
             path: (str(entry["user"]), str(entry["password"])) for path, entry in zip(secrets, resolved, strict=True)
         }
 
-    def gets_in(self, host: str, secret: str, user: str, password: str) -> bool:
+    def can_log_in(self, host: str, secret: str, user: str, password: str) -> bool:
         """Return whether a service accepts the credential from a host, using the service's own client."""
         if secret.endswith("/etcd") or secret.startswith("etcd/"):
             files = "--cacert={0}/ca.crt --cert={0}/etcd.crt --key={0}/etcd.key".format("/etc/holdfast/pki/etcd")
             command = f"ETCDCTL_USER=$(cat) etcdctl {files} --endpoints=https://{host}:2379 get /holdfast/postgresql/x"
             output = self.lab.run(host, f"{command} 2>&1; echo status $?", f"{user}:{password}")
-            return self.judged(output, "status 0", "authentication failed")
+            return self.is_success(output, "status 0", "authentication failed")
         if secret == "postgresql/patroni":
             login = base64.b64encode(f"{user}:{password}".encode()).decode()
             request = f"PATCH /config HTTP/1.0\r\nAuthorization: Basic {login}\r\nContent-Length: 2\r\n\r\n{{}}"
             command = f"(cat; sleep 1) | openssl s_client -quiet {TLS} -connect {host}:8008 2>/dev/null"
-            return self.judged(self.lab.run(host, command, request, check=False), " 400 ", " 401 ")
+            return self.is_success(self.lab.run(host, command, request, check=False), " 400 ", " 401 ")
         # Applications reach the leader through the pooler. It rejects internal users, so these connect to the member.
         port, database = ("5000", "app") if secret == APP else ("5432", "postgres")
         where = f"host=postgresql.lab.internal hostaddr={self.lab.address(host)}"
         target = f"{where} port={port} dbname={database} user={user} sslmode=require connect_timeout=10"
         command = f"PGPASSWORD=$(cat) psql -XAtq '{target}' -c 'SELECT 1' 2>&1"
         refusals = ("authentication failed", "not permitted to log in", "no such user")
-        return self.judged(self.lab.run(host, command, password, check=False), "1\n", *refusals)
+        return self.is_success(self.lab.run(host, command, password, check=False), "1\n", *refusals)
 
     @staticmethod
-    def judged(output: str, success: str, *failures: str) -> bool:
+    def is_success(output: str, success: str, *failures: str) -> bool:
         if success in output:
             return True
         assert any(word in output for word in failures), output
         return False
 
-    def judge(self, before: Known, after: Known) -> None:
+    def assert_rotated(self, before: Credentials, after: Credentials) -> None:
         """Assert from every member that the old credentials are rejected and the new ones are accepted."""
         for secret, old in before.items():
             assert old[1] != after[secret][1], f"{secret} still has its old value"
-            alternates = secret == APP or OWN[secret][1]
+            alternates = secret == APP or INTERNAL[secret][1]
             assert (old[0] != after[secret][0]) is alternates, f"{secret}: {after[secret][0]}"
             for host in MEMBERS:
-                assert self.gets_in(host, secret, *after[secret]), f"{secret} on {host}"
-                assert not self.gets_in(host, secret, *old), f"the old value of {secret} is accepted on {host}"
+                assert self.can_log_in(host, secret, *after[secret]), f"{secret} on {host}"
+                assert not self.can_log_in(host, secret, *old), f"the old value of {secret} is accepted on {host}"
 
     def state(self) -> dict[str, Any]:
         """Return all state that a rotation could leave behind, except for the secret values."""
         roles = "SELECT rolname, rolcanlogin, rolreplication, rolsuper FROM pg_roles WHERE rolname !~ '^pg_' ORDER BY 1"
         etcd = "set -a; . /etc/holdfast/etcd/etcdctl.env; etcdctl user list; etcdctl role list"
         files = "stat -c '%n %a %U %G' /etc/patroni/config.yml /etc/pgbouncer/* /etc/holdfast/etcd/* | sort"
-        assert not self.under_way()
+        assert not self.is_in_progress()
         return {
             "roles": self.service.sql(self.service.leader(), roles),
             "etcd": self.lab.run(MEMBERS[0], etcd),
             "files": [self.lab.run(host, files) for host in MEMBERS],
-            "now": {path: user for path, (user, _) in self.known(*OWN, APP).items()},
+            "now": {path: user for path, (user, _) in self.current_credentials(*INTERNAL, APP).items()},
         }
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
@@ -115,9 +117,9 @@ class Rotation(Rotations):
         clients = {}
         for host, lifetime in WRITERS.items():
             settings = self.service.prepare(host, name)["connection"]
-            connection = {key: value for key, value in settings.items() if key not in HASTY}
+            connection = {key: value for key, value in settings.items() if key not in OMITTED_SETTINGS}
             clients[host] = {"connection": connection, "credentials": FILE, "lifetime": lifetime}
-        return unharmed(self.service, clients, name, RATE)
+        return assert_no_client_errors(self.service, clients, name, RATE)
 
 
 @pytest.fixture(scope="session")

@@ -11,23 +11,23 @@ from typing import Any, ClassVar
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import bringing
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import upload
 
 
-class ActionModule(bringing.Bringing):
+class ActionModule(upload.MirrorAction):
     """Action `holdfast.platform.artifact`."""
 
     arguments: ClassVar = {
-        **bringing.ARGUMENTS,
+        **upload.ARGUMENTS,
         "images": {"type": "list", "elements": "str", "default": []},
         "hold": {"type": "dict", "default": {}},
         "keep": {"type": "int", "default": 2},
         "state": {"type": "str", "choices": ["present", "fetched"], "default": "present"},
     }
 
-    def offered(
+    def build_payload(
         self, params: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
     ) -> tuple[dict[str, Any], dict[str, Any], dict[str, Path]]:
         """See MirrorAction. Images are only checked, not uploaded."""
@@ -36,7 +36,7 @@ class ActionModule(bringing.Bringing):
         for name, path in params["hold"].items():
             if name not in params["names"]:
                 raise AnsibleActionFail(f"hold.{name} ({path}): cannot hold an artifact that is not listed in names")
-        artifacts, files = artifacts_mirror.offers(mirror, lock.chosen(params["names"]), url)
+        artifacts, files = artifacts_mirror.offers(mirror, lock.select(params["names"]), url)
         images, _ = artifacts_mirror.images(mirror, lock.images(params["images"]), url)
         arguments = {key: params[key] for key in ("names", "images", "hold", "keep", "state")}
         return arguments, {"wanted": artifacts, "images": images}, files

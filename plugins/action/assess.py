@@ -15,9 +15,15 @@ from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleE
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss, withheld
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import judge, packages, programs, table, wanted
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import settled
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss, unconfirmed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import (
+    binaries,
+    desired_state,
+    findings,
+    packages,
+    table,
+)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
@@ -44,29 +50,29 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS)
         if arguments["state"] == "told":
-            return result | self._tell(arguments)
+            return result | self._report(arguments)
         try:
             if arguments["state"] == "ours":
-                return result | self._ours(task_vars or {}, arguments["service"])
-            return result | self._look(task_vars or {}, founding=arguments["founding"])
+                return result | self._require_managed(task_vars or {}, arguments["service"])
+            return result | self._inspect(task_vars or {}, founding=arguments["founding"])
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
 
-    def _look(self, variables: Mapping[str, Any], *, founding: bool) -> dict[str, Any]:
+    def _inspect(self, variables: Mapping[str, Any], *, founding: bool) -> dict[str, Any]:
         """Inspect and evaluate the host. Without `founding`, a failed inspection is a finding and not an error."""
         service_catalogue = catalogue.load(check=False)
         inventory = Inventory(variables, self._templar)
-        requested = plays.asked(service_catalogue, context.CLIARGS.get("tags", ())) - {
+        requested = plays.selected_by_tags(service_catalogue, context.CLIARGS.get("tags", ())) - {
             *context.CLIARGS.get("skip_tags", ())
         }
         requested &= plays.DEPLOYED or requested
         name = str(variables["inventory_hostname"])
-        site, services = wanted.wanted(service_catalogue, inventory, requested, name)
-        key = settled.new_key() if founding else ""
+        site, services = desired_state.for_host(service_catalogue, inventory, requested, name)
+        key = result_cache.new_key() if founding else ""
         module = {
             "founding": founding,
-            "services": wanted.request(services, site.files, variables, self._templar, self._loader),
-            "peers": wanted.peers(site.site, name),
+            "services": desired_state.request(services, site.files, variables, self._templar, self._loader),
+            "peers": desired_state.peers(site.site, name),
             "key": key,
         }
         started = time.time()
@@ -75,32 +81,35 @@ class ActionModule(ActionBase):
         except AnsibleError as error:  # the login failed, or the sudo password is missing
             if founding:
                 raise
-            return {"changed": False, "rows": [asdict(judge.unreachable(str(error)))]}
+            return {"changed": False, "rows": [asdict(findings.unreachable(str(error)))]}
         finished = time.time()
-        settled.keep(name, key, response.pop("settled", {}))
+        result_cache.store_results(name, key, response.pop("settled", {}))
         if response.get("failed"):
             if founding:
                 return dict(response)
-            return {"changed": False, "rows": [asdict(judge.unreachable(str(response.get("msg", response))))]}
+            return {"changed": False, "rows": [asdict(findings.unreachable(str(response.get("msg", response))))]}
         result = {"changed": False, "known": response["known"], "name": response["name"]}
         if "seen" not in response:
             return {**result, "rows": []}
         mirror_settings = [inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock")]
-        rows = judge.judge(site.without(response["known"]), response["seen"], started, finished)
-        rows += programs.missing(services, response["known"], response["seen"]["system"]["machine"], *mirror_settings)
+        rows = findings.evaluate(site.without(response["known"]), response["seen"], started, finished)
+        rows += binaries.missing(services, response["known"], response["seen"]["system"]["machine"], *mirror_settings)
         result |= {"rows": [asdict(row) for row in rows], "seen": response["seen"]}
         if founding:
-            result["packages"] = packages.together(services, response["seen"], variables, self._templar, self._loader)
+            result["packages"] = packages.combined_packages(
+                services, response["seen"], variables, self._templar, self._loader
+            )
         return result
 
-    def _ours(self, variables: Mapping[str, Any], only: str) -> dict[str, Any]:
+    def _require_managed(self, variables: Mapping[str, Any], only: str) -> dict[str, Any]:
         """Fail if the host has an unmanaged server. Services that share data, like Kubernetes nodes, count as one."""
         service_catalogue = catalogue.load(check=False)
         services = {
             name: {"data": list(service.data), "files": [], "requires": {}}
             for name, service in service_catalogue.services.items()
             if name in variables["group_names"]
-            if {*service.data} & {*service_catalogue.service(only or name).data} and wanted.is_known_by_files(service)
+            if {*service.data} & {*service_catalogue.service(only or name).data}
+            and desired_state.applies_bundle(service)
         }
         if not services:
             return {"changed": False, "round_trips": 0}
@@ -122,10 +131,10 @@ class ActionModule(ActionBase):
             )
         return dict(response) if response.get("failed") else {"changed": False}
 
-    def _tell(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
+    def _report(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
         """Print the report. Before a deployment that nothing blocks, print only the "in the way" findings."""
         rows_by_host = {
-            host: [judge.Row(**row) for row in host_result.get("rows", ())]
+            host: [findings.Row(**row) for row in host_result.get("rows", ())]
             for host, host_result in arguments["found"].items()
         }
         rows = [row for rows in rows_by_host.values() for row in rows if row.loss]
@@ -136,7 +145,7 @@ class ActionModule(ActionBase):
         for name in {row.loss for row in rows if row.adoptable} & {*losses}:
             losses[name].append(f"use site_adopt={name} (holdfast: --adopt {name}) to adopt its data into the site")
         named_losses = [Loss(name, f"{name}: {'; '.join(descriptions)}") for name, descriptions in losses.items()]
-        reasons = withheld(named_losses, arguments["give_up"])
+        reasons = unconfirmed(named_losses, arguments["give_up"])
         reasons += dict.fromkeys(
             f"{row.what}; {row.way}" for rows in rows_by_host.values() for row in rows if row.stops
         )

@@ -11,13 +11,13 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.repository import Repository
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import contact, result_file
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
 #: Timeouts in seconds: for reaching a host, and for reading its repositories.
-REACH, READ = 10, 300
+CONNECT_TIMEOUT, READ_TIMEOUT = 10, 300
 
 
 class ActionModule(MembersAction):
@@ -35,7 +35,7 @@ class ActionModule(MembersAction):
         selected = self.selected(params["services"])
         services = [item.name for item in self.services(self.target, selected) if "backup" in item.verbs]
         if params["operation"] == "locate":
-            clusters, error = self._execute("locate", services, REACH)
+            clusters, error = self._execute("locate", services, CONNECT_TIMEOUT)
             return {"changed": False, "host": {"clusters": clusters, "error": error}}
         if params["operation"] == "collect":
             return {"changed": False, "host": self._collect(services, params["survey"])}
@@ -58,7 +58,7 @@ class ActionModule(MembersAction):
     def _collect(self, services: list[str], located: Mapping[str, Any]) -> dict[str, Any]:
         if not (error := located[self.target]["error"]):
             services = backup_list.assigned(self.target, located)
-            repositories, error = self._execute("collect", services, READ)
+            repositories, error = self._execute("collect", services, READ_TIMEOUT)
             if not error:
                 return repositories
         return {service: [asdict(Repository("", error=f"{self.target}: {error}"))] for service in services}

@@ -22,9 +22,9 @@ from ansible.plugins.action import ActionBase
 from ansible.template import trust_as_template
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import wire
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import settled
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import bundle_request
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
 
 # Maximum payload of a single call, in base64 characters. Above it, the host requests the missing contents by hash.
 INLINE_LIMIT = 700_000
@@ -62,7 +62,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
         self._variables = task_vars or {}
-        refuse_as_settings(self._variables)
+        reject_overriding_facts(self._variables)
         self._round_trips = 0
         _, options = self.validate_argument_spec(argument_spec=SPEC)
         try:
@@ -71,8 +71,8 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(f"bundle {options['name']}: {error}") from error
         if request["op"] == "apply":
             cache_request = {key: value for key, value in request.items() if key != "txid"}
-            request["mark"] = settled.mark(f"bundle_{request['name']}", cache_request)
-            if cached := settled.answer(settled.target(self, self._variables), request["mark"]):
+            request["mark"] = result_cache.cache_key(f"bundle_{request['name']}", cache_request)
+            if cached := result_cache.cached_result(result_cache.target(self, self._variables), request["mark"]):
                 return {**cached, **({"diff": []} if self._task.diff else {}), "round_trips": 0}
         try:
             result = self._apply(options, request, contents)
@@ -222,7 +222,7 @@ class ActionModule(ActionBase):
         """Confirm the change over a dedicated connection. The host's response is final, whatever the outcome."""
         payload = wire.pack({"op": "confirm", "name": name, "txid": txid}, [])
         self._connection.reset()
-        with _unshared(self._connection):
+        with _no_multiplexing(self._connection):
             while True:
                 try:
                     response = self._call(name, payload)
@@ -240,7 +240,7 @@ class ActionModule(ActionBase):
                 return response
 
 
-class _unshared:  # noqa: N801 - a context manager
+class _no_multiplexing:  # noqa: N801 - a context manager
     """Disable SSH connection multiplexing in this context. Other connection types are not affected."""
 
     OPTIONS = "-o ControlMaster=no -o ControlPath=none"

@@ -15,7 +15,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.certificate_plan import Plan, read_plan
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import settled
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_certificates, open_store
 
@@ -58,7 +58,9 @@ class ActionModule(ActionBase):
                 "effects": _effects("effects", arguments["effects"]),
                 "trust_effects": _effects("trust_effects", arguments["trust_effects"]),
             }
-            observed = settled.ask(self, f"certificate_{arguments['service']}", {**call, "payload": payload}, variables)
+            observed = result_cache.execute_cached(
+                self, f"certificate_{arguments['service']}", {**call, "payload": payload}, variables
+            )
             trips = observed.pop("round_trips", 1)
             if observed.get("failed"):
                 return {**result, **observed, "round_trips": trips}

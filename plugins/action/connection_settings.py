@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store, reader
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import connection, role_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Connect, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import truth
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import nearest
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
@@ -38,7 +38,7 @@ class ActionModule(MembersAction):
         if len(names) != 1:
             raise AnsibleActionFail("site_service: specify exactly one service")
         service = self.catalogue.service(names[0])
-        connect = service.connect or (Connect([service.entrance.port]) if service.entrance else None)
+        connect = service.connect or (Connect([service.health_endpoint.port]) if service.health_endpoint else None)
         if connect is None:
             raise AnsibleActionFail(f"{service.name} has no port for clients: its descriptor has no `connect`")
         hosts = self.inventory.hosts(service.name, self.catalogue)
@@ -63,7 +63,7 @@ class ActionModule(MembersAction):
 
     def _variable(self, service: Service, name: str) -> Any:
         """Return the value of a role variable on the service's first member."""
-        host = self.inventory.carriers(service.name, self.catalogue)[0]
+        host = self.inventory.host_names(service.name, self.catalogue)[0]
         return role_variables.public(service, name, self.inventory.variables_of(host), self._templar, self._loader)
 
     def _account(self, service: Service, connect: Connect, user: str, *, show: bool) -> dict[str, Any]:
@@ -83,7 +83,7 @@ class ActionModule(MembersAction):
         result = {"users": sorted(users), "user": user or None, "secret": None, "password": None}
         if user and (path := users[user].get("secret")):
             with reader(self.variables, self._templar, self._loader) as read:
-                account = rotation.credential(user, read(str(path)), own=truth(users[user].get("own", False)))
+                account = rotation.credential(user, read(str(path)), own=to_bool(users[user].get("own", False)))
             if account:
                 result |= {"user": account.user, "secret": path, "password": account.password if show else None}
         return result

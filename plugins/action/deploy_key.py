@@ -18,7 +18,11 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key import DeployKeyError, judge, write
+from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key import (
+    DeployKeyError,
+    was_key_accepted,
+    write,
+)
 
 OWNER, NAME = "base", "deploy_key"
 ARGUMENTS = {
@@ -85,7 +89,7 @@ class ActionModule(ActionBase):
                 self._command(file.name), stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
                 timeout=120, env={**os.environ, "LC_ALL": "C.UTF-8"},
             )  # fmt: skip
-            return judge(file.name, process.returncode, process.stderr)
+            return was_key_accepted(file.name, process.returncode, process.stderr)
 
     def _command(self, file: str) -> Sequence[str]:
         """Return the ssh command line for this host's connection, with a different key."""

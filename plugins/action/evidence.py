@@ -67,13 +67,13 @@ class ActionModule(ActionBase):
             if params["state"] == "verified":
                 return result | self._verify(path, params)
             lines, _ = evidence.read(path)
-            records = evidence.readable(lines)
+            records = evidence.valid_records(lines)
             module: dict[str, Any] = {"state": params["state"]}
             if params["state"] == "witnessed":
                 if not records:
                     return result | {"changed": False}  # check mode did not start a chain
                 head = records[-1]
-                module |= {"chain": evidence.chain_of(records), "sequence": head["sequence"], "hash": head["hash"]}
+                module |= {"chain": evidence.chain_name(records), "sequence": head["sequence"], "hash": head["hash"]}
             module_result = self._execute_module("holdfast.platform.evidence", module_args=module, task_vars=task_vars)
         except evidence.EvidenceError as error:
             raise AnsibleActionFail(f"evidence: {error}") from error
@@ -90,7 +90,7 @@ class ActionModule(ActionBase):
             "service": params["service"],
             "outcome": params["outcome"],
             "who": f"{getpass.getuser()}@{socket.gethostname()}",
-            "job": evidence.job(os.environ),
+            "job": evidence.ci_job_url(os.environ),
             "commits": _commits(variables.get("site_directory", variables.get("inventory_dir"))),
             "hosts": sorted(params["hosts"]),
             "figures": {},
@@ -99,9 +99,9 @@ class ActionModule(ActionBase):
         }
         if params["reasons"] or params["figures"]:
             secrets = self._secrets(variables)
-            reason = evidence.reason(evidence.conceal(params["reasons"], secrets))
+            reason = evidence.reason(evidence.redact(params["reasons"], secrets))
             # Redact before truncating: a truncated secret would not be recognized.
-            metrics = evidence.figures(evidence.conceal(params["figures"], secrets))
+            metrics = evidence.normalize_metrics(evidence.redact(params["figures"], secrets))
             content |= {"figures": metrics, "reason": reason}
         if self._task.check_mode:
             return {"changed": False, "id": operation, "sequence": 0, "file": str(path)}
@@ -128,8 +128,8 @@ class ActionModule(ActionBase):
 
     def _verify(self, path: Path, params: Mapping[str, Any]) -> dict[str, Any]:
         lines, partial_line = evidence.read(path)
-        records = evidence.readable(lines)
-        chain = evidence.chain_of(records)
+        records = evidence.valid_records(lines)
+        chain = evidence.chain_name(records)
         for line in evidence.table(records, params["last"]) if records else [f"{path}: no operations recorded yet"]:
             display.display(line)
         faults = evidence.check(

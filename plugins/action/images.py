@@ -9,17 +9,17 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, ClassVar
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import bringing
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import upload
 
 
-class ActionModule(bringing.Bringing):
+class ActionModule(upload.MirrorAction):
     """Action `holdfast.platform.images`."""
 
-    arguments: ClassVar = {**bringing.ARGUMENTS, "pull": {"type": "bool", "default": False}}
+    arguments: ClassVar = {**upload.ARGUMENTS, "pull": {"type": "bool", "default": False}}
 
-    def offered(
+    def build_payload(
         self, params: Mapping[str, Any], lock: artifact_lock.Lock, mirror: Path, url: str
     ) -> tuple[dict[str, Any], dict[str, Any], dict[str, Path]]:
         """See MirrorAction."""

@@ -39,7 +39,7 @@ class ActionModule(ActionBase):
         """Read the lock file, download or build the missing artifacts, and list their sources."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, params = self.validate_argument_spec(ARGUMENTS)
-        directory = artifacts_mirror.default(params["directory"])
+        directory = artifacts_mirror.resolve_directory(params["directory"])
         started = time.monotonic()
 
         def log(text: str) -> None:
@@ -47,14 +47,14 @@ class ActionModule(ActionBase):
 
         try:
             lock = artifact_lock.load(params["lock"])
-            artifacts = lock.chosen(name for name in params["names"] if name)
+            artifacts = lock.select(name for name in params["names"] if name)
             architecture = params["architecture"] or elf.KERNEL[platform.machine()]
             mirror = artifacts_mirror.Mirror(directory, architecture, params["source"], log)
             missing = mirror.missing(artifacts)
             filling = params["state"] == "filled"
             if filling and not self._task.check_mode:
                 mirror.fill(artifacts)
-            rows = mirror.listed(artifacts)
+            rows = mirror.list_downloads(artifacts)
         except (InvalidError, Failed, OSError) as error:
             raise AnsibleActionFail(str(error)) from error
         result.update(
@@ -63,10 +63,10 @@ class ActionModule(ActionBase):
             made=missing if filling else [],
             downloads=rows,
             table=aligned(
-                [[row[name].upper() if row is HEAD else row[name] for name in HEAD] for row in (HEAD, *rows)]
+                [[row[name].upper() if row is HEADER else row[name] for name in HEADER] for row in (HEADER, *rows)]
             ),
         )
         return result
 
 
-HEAD = {name: name for name in ("artifact", "version", "url", "sum")}
+HEADER = {name: name for name in ("artifact", "version", "url", "sum")}

@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import settled
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 
 
 class ActionModule(ActionBase):
@@ -19,4 +19,4 @@ class ActionModule(ActionBase):
         """Run the module on the host, unless its result is cached."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         role = self._task._role.get_name() if self._task._role else ""
-        return result | settled.ask(self, f"packages_{role}", self._task.args, task_vars or {})
+        return result | result_cache.execute_cached(self, f"packages_{role}", self._task.args, task_vars or {})

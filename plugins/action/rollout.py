@@ -19,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary 
 
 MODULE = "holdfast.platform.rollout"
 #: Seconds for one attempt to reach a host that is booting.
-ATTEMPT = 15
+CONNECT_TIMEOUT = 15
 
 
 class ActionModule(MembersAction):
@@ -71,11 +71,11 @@ class ActionModule(MembersAction):
 
     def _boot_id(self) -> str:
         """Return the host's boot ID; empty while it cannot be read."""
-        with suppress(AnsibleError, deadline.Expired), deadline.within(ATTEMPT):
+        with suppress(AnsibleError, deadline.Expired), deadline.within(CONNECT_TIMEOUT):
             result = self._low_level_execute_command("cat /proc/sys/kernel/random/boot_id", sudoable=False)
             if result["rc"] == 0 and result["stdout"].strip():
                 return str(result["stdout"].split()[-1])
-        with suppress(AnsibleError, deadline.Expired), deadline.within(ATTEMPT):
+        with suppress(AnsibleError, deadline.Expired), deadline.within(CONNECT_TIMEOUT):
             self._connection.reset()  # a multiplexed connection outlives its host
         return ""
 
@@ -96,7 +96,7 @@ class ActionModule(MembersAction):
                 raise AnsibleActionFail(f"{self.target} {state} after {arguments['timeout']} s; check its console")
             time.sleep(2)
         # sshd accepts logins early, and the first connections may still be dropped.
-        while error := contact.execute(self, "ansible.builtin.ping", {}, self.variables, ATTEMPT)[1]:
+        while error := contact.execute(self, "ansible.builtin.ping", {}, self.variables, CONNECT_TIMEOUT)[1]:
             if time.monotonic() > end:
                 raise AnsibleActionFail(f"{self.target} has not finished booting: {error}")
             time.sleep(2)

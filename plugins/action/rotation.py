@@ -19,8 +19,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation as secrets_rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.concerned import concerned
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.given_away import given_away
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.affected import affected_services
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.exposed_secrets import exposed_paths
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     Policy,
     Secret,
@@ -54,7 +54,7 @@ ARGUMENTS = {
 }
 
 #: Lease duration on hosts after the last phase.
-_LAST = timedelta(seconds=30)
+_FINAL_LEASE = timedelta(seconds=30)
 
 Change = Callable[[str, Secret], Secret]
 
@@ -74,54 +74,58 @@ class ActionModule(ActionBase):
         )
         arguments = json.loads(json.dumps(validated))  # convert to plain strings
         variables = task_vars or {}
-        if arguments["state"] in ("begun", "aborted") and (absent := Inventory(variables, self._templar).left_out()):
+        if arguments["state"] in ("begun", "aborted") and (
+            absent := Inventory(variables, self._templar).omitted_hosts()
+        ):
             raise AnsibleActionFail(
                 f"nothing was changed: this job's inventory lacks {', '.join(absent)}, which would be locked out; "
                 "run it without job slicing and with all hosts enabled, and use a limit to exclude hosts that are down"
             )
         try:
             store = open_store(variables, self._templar, self._loader)
-            stored = self._held(store, variables)
+            stored = self._read_secrets(store, variables)
             if arguments["state"] == "fenced":
                 return result | self._fence(arguments["owner"], stored, arguments["take_over"], task_vars)
             if arguments["lost"]:
-                arguments["secrets"] = self._known_to(arguments["lost"], stored, variables)
+                arguments["secrets"] = self._exposed_to(arguments["lost"], stored, variables)
             site = str(self._templar.template(variables.get("site_name")) or "holdfast")
-            return result | self._carry_out(store, stored, arguments, site)
+            return result | self._apply_state(store, stored, arguments, site)
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error
 
-    def _held(self, store: Store, variables: Mapping[str, Any]) -> dict[str, Secret]:
+    def _read_secrets(self, store: Store, variables: Mapping[str, Any]) -> dict[str, Secret]:
         """Return all of the site's secrets by path."""
         declared = declared_policies(variables["groups"], site_secrets(variables, self._templar))
         owners = sorted({*declared, site_ca.OWNER})
         return {f"{owner}/{name}": secret for owner in owners for name, secret in store.read(owner).items()}
 
-    def _known_to(self, host: str, held: Mapping[str, Secret], variables: Mapping[str, Any]) -> list[str]:
+    def _exposed_to(self, host: str, held: Mapping[str, Secret], variables: Mapping[str, Any]) -> list[str]:
         """Return the secrets exposed to a host, except those that must be changed manually. Raises SecretsError."""
         if host not in variables["hostvars"]:
             raise SecretsError(f"{host}: is not in this inventory, which is needed to determine the secrets it had")
         lost = variables["hostvars"][host]
         site = Inventory(variables, self._templar).groups_with_hosts()
-        services = catalogue.load(check=False).carried(lost["group_names"], site)
+        services = catalogue.load(check=False).host_services(lost["group_names"], site)
         used = lost.get("credentials_files") or []
-        exposed = given_away(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
-        served = _served()
+        exposed = exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
+        served = _managed_secrets()
         manual = [
-            path for path in exposed if path in held and secrets_rotation.obstacle(held[path], served=path in served)
+            path
+            for path in exposed
+            if path in held and secrets_rotation.why_not_rotatable(held[path], served=path in served)
         ]
         if manual:
             self._display.warning(f"{host} also had access to {', '.join(manual)}, which you must change manually")
         return [path for path in exposed if path not in manual]
 
-    def _carry_out(
+    def _apply_state(
         self, store: Store, held: Mapping[str, Secret], arguments: Mapping[str, Any], site: str
     ) -> dict[str, Any]:
         run = secrets_rotation.Run(
             controller.name(),
             datetime.now(UTC),
             frozenset(
-                s.journal.controller for s in held.values() if s.journal and controller.gone(s.journal.controller)
+                s.journal.controller for s in held.values() if s.journal and controller.has_exited(s.journal.controller)
             ),
             arguments["take_over"],
         )
@@ -130,16 +134,18 @@ class ActionModule(ActionBase):
             report = _report(held)
             return {"changed": False, "rotations": report, "table": _table(report, run.now)}
         owned = {path: s for path, s in held.items() if s.journal and s.journal.controller == run.controller}
-        named = [part for path in arguments["secrets"] for part in site_ca.parts(held, path)]
+        named = [part for path in arguments["secrets"] for part in site_ca.expand_path(held, path)]
         at_phase = {
             path: s for path, s in owned.items() if secrets_rotation.remaining(s)[:1] == ((phase,) if phase else ())
         }
         if state in ("begun", "aborted"):
-            selected = secrets_rotation.selected(held, named, run.now, _served(), only_due=arguments["due"])
+            selected = secrets_rotation.select_secrets(
+                held, named, run.now, _managed_secrets(), only_due=arguments["due"]
+            )
         else:
             selected = at_phase
         rotation = uuid.uuid4().hex[:12]
-        authority = _authority(selected, held, arguments["secrets"], site, run.now) if state == "begun" else {}
+        authority = _new_ca_values(selected, held, arguments["secrets"], site, run.now) if state == "begun" else {}
 
         def change(path: str, secret: Secret) -> Secret:
             if state == "begun":
@@ -151,12 +157,12 @@ class ActionModule(ActionBase):
                 return secrets_rotation.close(path, secret, run)
             return (secrets_rotation.enter if state == "entered" else secrets_rotation.finish)(path, secret, phase, run)
 
-        after = _changed(store, selected, change, check=self._task.check_mode)
+        after = _apply_change(store, selected, change, check=self._task.check_mode)
         # A closed rotation has no journal left to report.
         outcome = {"changed": after != dict(selected), "rotations": _report(selected if state == "closed" else after)}
         if state == "entered":
             renew_certificates = arguments["due"] and phase == "added"
-            outcome["services"] = concerned(
+            outcome["services"] = affected_services(
                 after, catalogue.load(check=False).services, certificates=renew_certificates
             )
         return outcome
@@ -173,28 +179,28 @@ class ActionModule(ActionBase):
         last = all(
             secret.journal is None or secrets_rotation.remaining(secret) in ((), ("retired",)) for secret in owned
         )
-        lease = _LAST if last else secrets_rotation.LEASE
+        lease = _FINAL_LEASE if last else secrets_rotation.LEASE
         module |= {"lease": int(lease.total_seconds()), "take_over": take_over}
-        outcome = self._ask(module, task_vars)
+        outcome = self._call_module(module, task_vars)
         # Only the controller can detect that the lease holder was a local run that has died.
-        if "holder" in outcome and controller.gone(outcome["holder"]):
-            outcome = self._ask(module | {"gone": [outcome["holder"]]}, task_vars)
+        if "holder" in outcome and controller.has_exited(outcome["holder"]):
+            outcome = self._call_module(module | {"gone": [outcome["holder"]]}, task_vars)
         return outcome
 
-    def _ask(self, module: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
+    def _call_module(self, module: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
         outcome: dict[str, Any] = self._execute_module(
             "holdfast.platform.rotation", module_args=module, task_vars=task_vars
         )
         return outcome
 
 
-def _served() -> frozenset[str]:
+def _managed_secrets() -> frozenset[str]:
     """Return the secrets that one of the collection's services applies in its `rotate` entry point."""
     services = catalogue.load(check=False).services.values()
     return frozenset(f"{s.name}/{secret.name}" for s in services if "rotate" in s.verbs for secret in s.secrets)
 
 
-def _changed(store: Store, chosen: Mapping[str, Secret], change: Change, *, check: bool) -> dict[str, Secret]:
+def _apply_change(store: Store, chosen: Mapping[str, Secret], change: Change, *, check: bool) -> dict[str, Secret]:
     """Change the secrets, in one transaction per owner. In check mode, only validate the changes."""
     owners: dict[str, list[str]] = {}
     for path in chosen:
@@ -215,23 +221,23 @@ def _changed(store: Store, chosen: Mapping[str, Secret], change: Change, *, chec
     return after
 
 
-def _authority(
+def _new_ca_values(
     chosen: Mapping[str, Secret], held: Mapping[str, Secret], names: Sequence[str], site: str, now: datetime
 ) -> dict[str, str]:
     """Return new values for the CA's parts at the start of a rotation. They must match, so all are generated here."""
     ca = [path for path, secret in chosen.items() if split_path(path)[0] == site_ca.OWNER and secret.journal is None]
     if not ca:
         return {}
-    if not any(ca == site_ca.parts(held, name) for name in names if name in site_ca.ROTATIONS):
+    if not any(ca == site_ca.expand_path(held, name) for name in names if name in site_ca.ROTATIONS):
         raise SecretsError(f"{ca[0]}: is part of the CA; specify {' or '.join(site_ca.ROTATIONS)} to rotate it")
-    return site_ca.renewed(held, ca, site, now)
+    return site_ca.new_values(held, ca, site, now)
 
 
 def _report(secrets: Mapping[str, Secret]) -> list[dict[str, Any]]:
-    return [_line(path, secret) for path, secret in sorted(secrets.items())]
+    return [_metadata(path, secret) for path, secret in sorted(secrets.items())]
 
 
-def _line(path: str, secret: Secret) -> dict[str, Any]:
+def _metadata(path: str, secret: Secret) -> dict[str, Any]:
     """Return a secret's metadata, without any value."""
     due_at = secrets_rotation.next_rotation(secret)
     line: dict[str, Any] = {

@@ -13,10 +13,10 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import withheld
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import site_memory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import lost_secrets
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     Policy,
     Secret,
@@ -50,16 +50,16 @@ class ActionModule(ActionBase):
         variables = task_vars or {}
         now = datetime.now(UTC)
         try:
-            inputs.insist(variables)
+            inputs.validate_inventory(variables)
             extra = json.loads(json.dumps(arguments["extra"]))  # the backend's YAML dumper needs plain strings
             declared = declared_policies(variables["groups"], extra)
             store = open_store(variables, self._templar, self._loader)
-            self._insist(store, declared, variables, arguments["give_up"])
+            self._check_for_lost_secrets(store, declared, variables, arguments["give_up"])
             site = str(self._templar.template(variables.get("site_name")) or "holdfast")
             created: list[str] = []
             changed = False
             for owner in sorted({*declared, site_ca.OWNER}):
-                generated, written = _make(
+                generated, written = _generate_missing(
                     store, owner, declared.get(owner, {}), site, now, check=self._task.check_mode
                 )
                 created += [f"{owner}/{name}" for name in generated]
@@ -81,7 +81,7 @@ class ActionModule(ActionBase):
             }
         return result
 
-    def _insist(
+    def _check_for_lost_secrets(
         self, store: Store, declared: Mapping[str, Any], variables: Mapping[str, Any], given_up: Collection[str]
     ) -> None:
         """Refuse to generate an owner's first secrets if a host already has older ones. Raises SecretsError.
@@ -94,9 +94,9 @@ class ActionModule(ActionBase):
         inventory, catalogue = Inventory(variables, self._templar), load(check=False)
         # Every host has the CA. Only a service's members have that service's secrets.
         queried = ["site"] if site_ca.OWNER in missing else missing
-        hosts = dict.fromkeys(host for owner in queried for host in inventory.carriers(owner, catalogue))
-        host_states = site_memory.ask(hosts, variables["hostvars"], self._task, self._play_context)
-        reasons = withheld(site_memory.losses(host_states, missing, site_ca.OWNER), given_up)
+        hosts = dict.fromkeys(host for owner in queried for host in inventory.host_names(owner, catalogue))
+        host_states = lost_secrets.query_hosts(hosts, variables["hostvars"], self._task, self._play_context)
+        reasons = unconfirmed(lost_secrets.losses(host_states, missing, site_ca.OWNER), given_up)
         if reasons and _missing(store, declared):  # a concurrent first run may have created them
             raise SecretsError("nothing was changed:\n" + "\n".join(reasons))
 
@@ -106,7 +106,7 @@ def _missing(store: Store, declared: Iterable[str]) -> dict[str, str]:
     return {owner: store.describe(owner) for owner in sorted({*declared, site_ca.OWNER}) if not store.read(owner)}
 
 
-def _make(
+def _generate_missing(
     store: Store, owner: str, declared: Mapping[str, Policy], site: str, now: datetime, *, check: bool
 ) -> tuple[list[str], bool]:
     """Generate an owner's missing secrets. Returns their names and whether anything was, or would be, written.

@@ -61,7 +61,7 @@ class ActionModule(ActionBase):
             policies |= {f"{site_ca.OWNER}/{name}": None for name in (*site_ca.ROOT, *site_ca.INTERMEDIATE)}
             values = self._values(file, variables, policies)
             importing.check(values, policies, str(file))
-            created, replaced = self._take_in(values, policies, variables, replace=arguments["replace"])
+            created, replaced = self._import_values(values, policies, variables, replace=arguments["replace"])
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error
         if file.stat().st_mode & 0o077:
@@ -92,7 +92,7 @@ class ActionModule(ActionBase):
             raise SecretsError(str(error)) from None
         return importing.parse(text, str(file), policies, decrypt)
 
-    def _take_in(
+    def _import_values(
         self,
         values: Mapping[str, str],
         policies: Mapping[str, Policy | None],
@@ -110,7 +110,7 @@ class ActionModule(ActionBase):
             owners.setdefault(owner, {})[name] = value
 
         def import_owner(owner: str, held: MutableMapping[str, Secret]) -> tuple[list[str], list[str]]:
-            outcome = importing.take_in(held, owner, owners[owner], policies, now)
+            outcome = importing.merge_values(held, owner, owners[owner], policies, now)
             if outcome[1] and not replace:
                 raise SecretsError(
                     f"{', '.join(outcome[1])}: already set to a different value, which services are using; nothing was "

@@ -41,10 +41,14 @@ class ActionModule(ActionBase):
             )
             source_secrets = moving.content(source)
             plan = moving.plan(
-                source_secrets, moving.content(target), datetime.now(UTC), controller.gone, replace=arguments["replace"]
+                source_secrets,
+                moving.content(target),
+                datetime.now(UTC),
+                controller.has_exited,
+                replace=arguments["replace"],
             )
             if not self._task.check_mode:
-                moving.carry(source, target, plan, remove=arguments["remove"])
+                moving.migrate(source, target, plan, remove=arguments["remove"])
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error
         result.update(

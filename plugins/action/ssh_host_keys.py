@@ -15,7 +15,7 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import settled
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
 from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import known_hosts
@@ -39,11 +39,11 @@ class ActionModule(ActionBase):
         if missing := [file for file in files if not file.is_file()]:
             raise AnsibleActionFail(f"known_hosts: {missing[0]} does not exist; create it with an entry for each host")
         call = {"state": state, "generations": self._generations(task_vars or {}, check=check)}
-        response = settled.ask(self, "ssh_host_keys", call, task_vars or {})
+        response = result_cache.execute_cached(self, "ssh_host_keys", call, task_vars or {})
         if response.get("failed"):
             return {**result, **response}
         try:
-            changed = self._follow(state, files, response)
+            changed = self._update_known_hosts(state, files, response)
         except OSError as error:
             raise AnsibleActionFail(f"{error.filename}: cannot be updated with the host's keys: {error}") from error
         return {**result, **response, "known_hosts": changed, "changed": response["changed"] or bool(changed)}
@@ -66,12 +66,12 @@ class ActionModule(ActionBase):
             version: hashlib.sha256(value.encode()).hexdigest()[:12] for version, value in versions.items() if value
         }
 
-    def _follow(self, state: str, files: Sequence[Path], done: dict[str, Any]) -> list[str]:
+    def _update_known_hosts(self, state: str, files: Sequence[Path], done: dict[str, Any]) -> list[str]:
         """Update the known_hosts files with this host's keys. Returns the changed files. Raises OSError."""
         if state not in ("present", "trimmed"):
             return []
         keys: Collection[str] = done["public_keys"]
-        change = known_hosts.learn if state == "present" else known_hosts.forget
+        change = known_hosts.add_keys if state == "present" else known_hosts.remove_obsolete_keys
         existing = dict.fromkeys(file.resolve() for file in (*self._read(), *files) if file.is_file())
         return [str(file) for file in existing if change(file, keys, check=bool(self._task.check_mode))]
 

@@ -84,7 +84,7 @@ class ActionModule(MembersAction):
     def _report(self, only: list[str], params: Mapping[str, Any]) -> dict[str, Any]:
         records = []
         with suppress(evidence.EvidenceError):
-            records = evidence.readable(evidence.read(evidence_file.path(self.variables, self._templar))[0])
+            records = evidence.valid_records(evidence.read(evidence_file.path(self.variables, self._templar))[0])
         failed: dict[str, list[str]] = {}
         for host, services in params["failures"].items():
             for service in services:
@@ -100,7 +100,7 @@ class ActionModule(MembersAction):
             (entry for entry in self.placed() if not only or entry.name in only), params["survey"], site
         )
         unlisted = sorted(failed.keys() - {entry["name"] for entry in status["services"]})
-        notes = [f"{name}: verification failed on {human.some(failed[name])}" for name in unlisted]
+        notes = [f"{name}: verification failed on {human.abbreviate(failed[name])}" for name in unlisted]
         if params["skipped"]:
             notes.append(f"not verified in depth while hosts are unreachable: {', '.join(params['skipped'])}")
         lines = screen.lines(status, params["width"], notes)

@@ -23,7 +23,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 #: The CA version that each state tests.
 VERSIONS = {"accepted": "next", "served": "current", "refused": "retired"}
 ARGUMENTS = {"state": {"type": "str", "choices": list(VERSIONS), "required": True}}
-LIFE = timedelta(minutes=15)
+PROBE_LIFETIME = timedelta(minutes=15)
 
 
 class ActionModule(ActionBase):
@@ -46,10 +46,10 @@ class ActionModule(ActionBase):
                 return result
             names = self._names(variables)
             probes = {
-                "probe": authority.probe(tested_ca.intermediate, names, datetime.now(UTC), LIFE),
-                "current": authority.probe(current_ca.intermediate, names, datetime.now(UTC), LIFE),
+                "probe": authority.probe(tested_ca.intermediate, names, datetime.now(UTC), PROBE_LIFETIME),
+                "current": authority.probe(current_ca.intermediate, names, datetime.now(UTC), PROBE_LIFETIME),
                 "stranger": authority.probe(
-                    authority.make_root("nobody", datetime.now(UTC)), names, datetime.now(UTC), LIFE
+                    authority.make_root("nobody", datetime.now(UTC)), names, datetime.now(UTC), PROBE_LIFETIME
                 ),
             }
         except (SecretsError, InvalidError, authority.PkiError) as error:
@@ -74,7 +74,7 @@ class ActionModule(ActionBase):
                 "address": this_host["address"],
                 "number": catalogue.port(service.name, port, inventory.overrides()),
             }
-            for service in inventory.carried(catalogue)
+            for service in inventory.host_services(catalogue)
             for port in sorted({port for certificate in service.certificates for port in certificate.ports})
             if flows.sources(catalogue, inventory, service.name, port)
         ]

@@ -50,12 +50,12 @@ from ansible import constants as C
 from ansible.playbook.task_include import TaskInclude
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import progress, settled
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import progress, result_cache
 
 FULL_NAME = "holdfast.platform.progress"
 
 
-def _stays_here(result: Any) -> bool:
+def _is_delegated_to_controller(result: Any) -> bool:
     """Return whether the task was delegated to the controller. The delegate's name is available from core 2.20."""
     delegate = result.result.get("_ansible_delegated_vars") or {}
     return (
@@ -63,7 +63,7 @@ def _stays_here(result: Any) -> bool:
     )
 
 
-def _used() -> float:
+def _cpu_seconds() -> float:
     """Return the CPU seconds used by this process and its terminated children."""
     return sum(os.times()[:4])
 
@@ -102,7 +102,7 @@ class CallbackModule(CallbackBase):
         if self._rewrites:
             self._erase()
             columns = shutil.get_terminal_size().columns
-            self._status = progress.fitted(f"  {self._elapsed()}  {text}", columns)
+            self._status = progress.truncate(f"  {self._elapsed()}  {text}", columns)
             sys.stdout.write(self._status)
             sys.stdout.flush()
 
@@ -140,12 +140,12 @@ class CallbackModule(CallbackBase):
     # Plays and tasks
 
     def v2_playbook_on_start(self, playbook: Any) -> None:  # noqa: ARG002
-        settled.watch()
+        result_cache.enable()
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         name = play.get_name().strip()
         self._play_service = progress.service_name([role.get_name() for role in play.get_roles()[:1]], name)
-        self._tally.enter(self._play_service, time.monotonic(), _used())
+        self._tally.enter(self._play_service, time.monotonic(), _cpu_seconds())
         title = name if name == self._play_service else f"{self._play_service}: {name}"
         self._print(f"\n== {title}{' (check mode)' if play.check_mode else ''}", C.COLOR_HIGHLIGHT)
 
@@ -162,7 +162,7 @@ class CallbackModule(CallbackBase):
         self._start(task)
 
     def _start(self, task: Any) -> None:
-        self._tally.enter(self._service(task), time.monotonic(), _used())
+        self._tally.enter(self._service(task), time.monotonic(), _cpu_seconds())
         self._hosts_done = 0
         if self._rewrites:
             self._show_status(self._task_name(task))
@@ -179,16 +179,16 @@ class CallbackModule(CallbackBase):
         trips = progress.round_trips(
             getattr(task, "resolved_action", None) or task.action,
             result.result,
-            local=outcome == "unreachable" or host in progress.LOCAL_HOSTS or _stays_here(result),
+            local=outcome == "unreachable" or host in progress.LOCAL_HOSTS or _is_delegated_to_controller(result),
             loop=task.loop is not None,
         )
         changed = bool(result.result.get("changed"))
         if changed or outcome != "ok":
-            settled.forget(None if task.delegate_to else host)
+            result_cache.invalidate(None if task.delegate_to else host)
         self._tally.record(service, host, self._task_name(task), trips=trips, changed=changed, outcome=outcome)
         self._hosts_done += 1
 
-    def _still(self, result: Any) -> None:
+    def _refresh_status(self, result: Any) -> None:
         self._show_status(f"{self._task_name(result.task)} ({self._hosts_done} done)")
 
     def v2_on_file_diff(self, result: Any) -> None:  # noqa: ARG002
@@ -212,7 +212,7 @@ class CallbackModule(CallbackBase):
             self._print_result("ok", result, C.COLOR_OK)
             self._print_details(result)
         self._diff_wanted = False
-        self._still(result)
+        self._refresh_status(result)
 
     def _print_message(self, result: Any) -> None:
         """Print the message of a debug task without the rest of the result."""
@@ -243,7 +243,7 @@ class CallbackModule(CallbackBase):
             self._print_details(result)
         else:
             self._warn(result)
-        self._still(result)
+        self._refresh_status(result)
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
         self._record(result, "unreachable")
@@ -251,12 +251,12 @@ class CallbackModule(CallbackBase):
             "unreachable", result, C.COLOR_UNREACHABLE, lines=progress.as_lines(result.result.get("msg", ""))
         )
         self._print_details(result)
-        self._still(result)
+        self._refresh_status(result)
 
     def v2_runner_on_skipped(self, result: Any) -> None:
         self._hosts_done += 1
         self._warn(result)
-        self._still(result)
+        self._refresh_status(result)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         self._warn(result)
@@ -287,11 +287,11 @@ class CallbackModule(CallbackBase):
     # Summary
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        self._tally.close(time.monotonic(), _used(), failed=set(stats.failures), unreachable=set(stats.dark))
+        self._tally.close(time.monotonic(), _cpu_seconds(), failed=set(stats.failures), unreachable=set(stats.dark))
         self._print("")
         for number, line in enumerate(self._tally.table()):
             has_failures = "FAILED" in line or "UNREACHABLE" in line
             self._print(line, C.COLOR_ERROR if has_failures else C.COLOR_HIGHLIGHT if number == 0 else None)
         if statistics_file := self.get_option("figures"):
-            text = json.dumps(self._tally.figures(), indent=2, sort_keys=True)
+            text = json.dumps(self._tally.statistics(), indent=2, sort_keys=True)
             Path(statistics_file).write_text(f"{text}\n", encoding="utf-8")

@@ -49,12 +49,12 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 
-PROGRAM = Path(restic.__file__)
-NEEDED = frozenset({"service", "after", "produce", "repositories", "passphrase", "ssh_key"})
-NEEDED_ALONE = frozenset({"service", "after", "program"})
-KEEP = {"hourly": 24, "daily": 7, "weekly": 4, "monthly": 12}
+SCRIPT = Path(restic.__file__)
+REQUIRED_KEYS = frozenset({"service", "after", "produce", "repositories", "passphrase", "ssh_key"})
+REQUIRED_KEYS_SELF_MANAGED = frozenset({"service", "after", "program"})
+DEFAULT_RETENTION = {"hourly": 24, "daily": 7, "weekly": 4, "monthly": 12}
 
 _UNIT = """# Ansible managed
 [Unit]
@@ -106,16 +106,16 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
         "cluster": service,
         "environment": {},
         "calendar": "hourly",
-        "keep": KEEP,
+        "keep": DEFAULT_RETENTION,
         "directory": "",
     }
-    required = NEEDED_ALONE if "program" in spec else NEEDED
+    required = REQUIRED_KEYS_SELF_MANAGED if "program" in spec else REQUIRED_KEYS
     if invalid := (required - spec.keys()) | (spec.keys() - required - defaults.keys()):
         hint = f"required keys: {', '.join(sorted(required))}; optional keys: {', '.join(defaults)}"
         raise AnsibleFilterError(f"backup_files: {', '.join(sorted(invalid))}: {hint}")
     spec = {**defaults, **spec}
     if "program" in spec:
-        return _timed(spec)
+        return _systemd_units(spec)
     repositories = spec["repositories"]
     if not repositories:
         return {}
@@ -144,12 +144,12 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
     }
     return {
         **{f"{config_dir}/{name}": _file(text, mode="0600") for name, text in private.items()},
-        f"{script_dir}/backup": _file(f"#!/usr/bin/python3\n{PROGRAM.read_text(encoding='utf-8')}", mode="0755"),
-        **_timed({**names, "program": f"{script_dir}/backup {config_dir}/settings.json"}),
+        f"{script_dir}/backup": _file(f"#!/usr/bin/python3\n{SCRIPT.read_text(encoding='utf-8')}", mode="0755"),
+        **_systemd_units({**names, "program": f"{script_dir}/backup {config_dir}/settings.json"}),
     }
 
 
-def _timed(names: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+def _systemd_units(names: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
     """Return the backup service unit and its timer."""
     timer = f"holdfast-backup-{names['service']}.timer"
     unit = {"unit": timer, "effect": "restart"}

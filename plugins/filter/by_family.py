@@ -39,14 +39,14 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
 
 
 def by_family(sources: Iterable[str]) -> dict[str, list[str]]:
     """Group sources into {ip: [...], ip6: [...]}. Raises AnsibleFilterError for an invalid address or network."""
     try:
         parsed = [network for source in sources for network in networks.parse(source, "", strict=False)]
-    except UnfitError as error:
+    except InvalidValueError as error:
         raise AnsibleFilterError(f"by_family: {error.args[1]!r} is neither an address nor a network") from None
     kept = set(networks.merged(parsed))
     families: dict[str, list[str]] = {}

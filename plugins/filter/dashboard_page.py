@@ -74,10 +74,10 @@ def dashboard_page(
     if not successful:
         reasons = "; ".join(str(result.get("msg", "no reason given")) for result in results)
         raise AnsibleFilterError(f"dashboard_page: no Prometheus server returned metrics: {reasons}")
-    return page(site, dashboards, max(successful, key=_figures), {host["name"]: host["zone"] for host in hosts})
+    return page(site, dashboards, max(successful, key=_coverage), {host["name"]: host["zone"] for host in hosts})
 
 
-def _figures(answered: Mapping[str, Any]) -> int:
+def _coverage(answered: Mapping[str, Any]) -> int:
     """Return the total seconds that all series cover. The step is shorter for a server with less history."""
     lines = [series["values"] for answer in answered["answers"].values() for series in answer["series"]]
     return int(answered["step"]) * sum(value is not None for values in lines for value in values)

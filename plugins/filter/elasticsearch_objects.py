@@ -69,7 +69,7 @@ def _is_body(kind: str, content: Any) -> bool:
     return isinstance(content, Mapping) and isinstance(content.get(key), expected)
 
 
-def _of_file(kind: str, file: str, content: Any) -> dict[str, Any]:
+def _parse_file(kind: str, file: str, content: Any) -> dict[str, Any]:
     """Return the objects of one file, without the fields that Elasticsearch adds and refuses as input."""
     try:
         bodies = {PurePath(file).stem: content} if _is_body(kind, content) else plan.KINDS[kind].read(content)
@@ -80,7 +80,10 @@ def _of_file(kind: str, file: str, content: Any) -> dict[str, Any]:
             f"{file}: no {plan.KINDS[kind].words} found; expected a request body with `{_REQUIRED[kind][0]}`, or the "
             f"response of GET {plan.KINDS[kind].place}/<name>"
         )
-    return {name: {key: value for key, value in body.items() if key not in plan.OWN} for name, body in bodies.items()}
+    return {
+        name: {key: value for key, value in body.items() if key not in plan.GENERATED_FIELDS}
+        for name, body in bodies.items()
+    }
 
 
 def _check_repository(name: str, body: Any) -> None:
@@ -101,9 +104,11 @@ def _check_repository(name: str, body: Any) -> None:
 def _merged(declared: Mapping[str, Any], kind: str, documents: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     merged, sources = dict(declared), dict.fromkeys(declared, f"elasticsearch_{kind}")
     for document in documents:
-        for name, body in _of_file(kind, document["file"], document["content"]).items():
+        for name, body in _parse_file(kind, document["file"], document["content"]).items():
             if name in merged:
-                raise Failed(f"{document['file']}: {plan.told((kind, name))} is also declared in {sources[name]}")
+                raise Failed(
+                    f"{document['file']}: {plan.display_name((kind, name))} is also declared in {sources[name]}"
+                )
             merged[name], sources[name] = body, document["file"]
     if kind == "repositories":
         for name, body in merged.items():

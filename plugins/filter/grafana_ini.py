@@ -42,14 +42,14 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.grafana_ini import text
+from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.grafana_ini import render
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
 def grafana_ini(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any]) -> str:
     """Return the file content. Raises AnsibleFilterError if a setting cannot be written."""
     try:
-        return text(defaults, settings)
+        return render(defaults, settings)
     except InvalidError as error:
         raise AnsibleFilterError(str(error)) from None
 

@@ -39,7 +39,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import networks
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import parse_networks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
@@ -50,22 +50,28 @@ def kong_conf(settings: Mapping[Any, Any]) -> str:
     for name, value in sorted((str(name), value) for name, value in settings.items()):
         if not re.fullmatch(r"\w+", name):
             raise AnsibleFilterError(f"kong_settings.{name}: invalid setting name; use letters, digits and _")
-        items = _trusted(value) if name == "trusted_ips" else value if isinstance(value, (list, tuple)) else [value]
-        text = (" " if name.startswith("nginx_") else ",").join(_scalar(name, item) for item in items)
+        items = (
+            _parse_trusted_ips(value)
+            if name == "trusted_ips"
+            else value
+            if isinstance(value, (list, tuple))
+            else [value]
+        )
+        text = (" " if name.startswith("nginx_") else ",").join(_format_scalar(name, item) for item in items)
         lines.append(f"{name} = {text}".rstrip())
     return "\n".join(lines)
 
 
-def _trusted(value: Any) -> list[str]:
+def _parse_trusted_ips(value: Any) -> list[str]:
     items = listed(value)
     try:
-        cidrs = networks([item for item in items if item != "unix:"], "trusted_ips")
+        cidrs = parse_networks([item for item in items if item != "unix:"], "trusted_ips")
     except InvalidError as error:
         raise AnsibleFilterError(str(error)) from None
     return cidrs + (["unix:"] if "unix:" in items else [])
 
 
-def _scalar(name: str, value: Any) -> str:
+def _format_scalar(name: str, value: Any) -> str:
     if isinstance(value, (Mapping, list, tuple)):
         raise AnsibleFilterError(f"kong_settings.{name}: kong.conf has no nested values; use a single value or a list")
     if isinstance(value, bool):

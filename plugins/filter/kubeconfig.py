@@ -75,8 +75,8 @@ def kubeconfig(
 ) -> str:
     """Return the content of the kubeconfig file. Raises AnsibleFilterError."""
     try:
-        person = rules.Person(user, groups, parse_duration(life))
-        config = rules.document(authorities, person, servers, datetime.now(UTC))
+        person = rules.User(user, groups, parse_duration(life))
+        config = rules.build_kubeconfig(authorities, person, servers, datetime.now(UTC))
     except (authority.PkiError, ValueError) as error:
         raise AnsibleFilterError(f"kubeconfig: {error}") from error
     return json.dumps(config, indent=2) + "\n"

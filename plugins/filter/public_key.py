@@ -42,7 +42,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import auth
 def public_key(private: str) -> str:
     """Return the public key of a private key. Raises AnsibleFilterError for an invalid key."""
     try:
-        return authority.public_part(str(private))
+        return authority.public_key_pem(str(private))
     except authority.PkiError as error:
         raise AnsibleFilterError(f"public_key: {error}") from error
 

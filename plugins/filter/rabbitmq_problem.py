@@ -72,13 +72,13 @@ def rabbitmq_problem(
     if invalid := [plugin for plugin in plugins if not re.fullmatch(r"[a-z]\w*", plugin, re.ASCII)]:
         return f"rabbitmq_plugins: {invalid[0]!r} is not a plugin name such as rabbitmq_shovel"
     try:
-        model.vhosts(vhosts)
-        model.users(
+        model.parse_vhosts(vhosts)
+        model.parse_users(
             {**{key: value for key, value in user.items() if key not in LOGIN}, "name": name}
             for name, user in users.items()
             if isinstance(user, Mapping)
         )
-        export.declared(definitions)
+        export.parse_exports(definitions)
     except Failed as error:
         return str(error)
     return ""

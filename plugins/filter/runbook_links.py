@@ -43,7 +43,7 @@ _value:
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import relinked
+from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import relink_runbooks
 
 
 class FilterModule:
@@ -51,4 +51,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
-        return {"runbook_links": relinked}
+        return {"runbook_links": relink_runbooks}

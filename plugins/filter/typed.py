@@ -45,7 +45,7 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, quantities
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem, UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, Problem
 
 
 def typed(value: Any, variable: str) -> Any:
@@ -55,7 +55,7 @@ def typed(value: Any, variable: str) -> Any:
         raise AnsibleFilterError(f"{variable}: no descriptor declares it under `types`")
     try:
         return quantities.converted(value, option["declared"], variable, option.get("default"))
-    except UnfitError as error:
+    except InvalidValueError as error:
         raise AnsibleFilterError(str(Problem("inventory", *error.args))) from None
 
 

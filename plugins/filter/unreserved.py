@@ -61,7 +61,7 @@ def unreserved(settings: Mapping[str, Any], variable: str, own: Mapping[str, Any
     conflicts += [
         f"{variable}.{path}"
         for name, value in settings.items()
-        for path in _nested(name, value)
+        for path in _dotted_names(name, value)
         if path.lower() in reserved
     ]
     if conflicts:
@@ -71,11 +71,11 @@ def unreserved(settings: Mapping[str, Any], variable: str, own: Mapping[str, Any
     return settings
 
 
-def _nested(name: Any, value: Any) -> Iterator[str]:
+def _dotted_names(name: Any, value: Any) -> Iterator[str]:
     """Yield the dotted names nested in a setting: `path: {data: x}` is equivalent to `path.data`."""
     for key, child in value.items() if isinstance(value, Mapping) else ():
         yield f"{name}.{key}"
-        yield from _nested(f"{name}.{key}", child)
+        yield from _dotted_names(f"{name}.{key}", child)
 
 
 class FilterModule:

@@ -122,23 +122,23 @@ try:
     )
     from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read
 
-    LACKING = None
+    IMPORT_ERROR = None
 except ImportError as problem:  # Ansible skips a plugin that fails to load
-    LACKING = problem
+    IMPORT_ERROR = problem
 
 REQUIREMENTS = Path(__file__).parents[2] / "requirements.txt"
 
-NAMES = ("site.yml", "site.yaml")
+SITE_FILE_NAMES = ("site.yml", "site.yaml")
 
 
-def _meant(path: Path) -> bool:
+def _is_site_file(path: Path) -> bool:
     """Return whether a file is a site file by its content, whatever its name."""
     if path.suffix.lower() not in (".yml", ".yaml"):
         return False
     return re.search(rb"^plugin:\s*[\"']?holdfast\.platform\.site\b", path.read_bytes(), re.MULTILINE) is not None
 
 
-class NoSiteError(AnsibleParserError):
+class NotASiteFileError(AnsibleParserError):
     """The file is an ordinary inventory, or belongs to another plugin."""
 
 
@@ -150,13 +150,13 @@ class InventoryModule(BaseInventoryPlugin):
     trusted_by_default = True
 
     def verify_file(self, path: str) -> bool:
-        return bool(super().verify_file(path)) and (Path(path).name in NAMES or _meant(Path(path)))
+        return bool(super().verify_file(path)) and (Path(path).name in SITE_FILE_NAMES or _is_site_file(Path(path)))
 
     def parse(self, inventory: Any, loader: Any, path: str, cache: bool = True) -> None:
         super().parse(inventory, loader, path, cache)
         try:
             self._parse(inventory, loader, path)
-        except NoSiteError:
+        except NotASiteFileError:
             raise
         except ImportError as error:
             self.display.error(f"{error}: a Python package is missing on the controller; pip install -r {REQUIREMENTS}")
@@ -167,9 +167,9 @@ class InventoryModule(BaseInventoryPlugin):
             raise SystemExit(1) from None
 
     def _parse(self, inventory: Any, loader: Any, path: str) -> None:
-        if LACKING:
-            raise LACKING
-        if Path(path).name not in NAMES:
+        if IMPORT_ERROR:
+            raise IMPORT_ERROR
+        if Path(path).name not in SITE_FILE_NAMES:
             raise AnsibleParserError(f"{path}: invalid name for a site file; name it site.yml, in its own directory")
         directory = Path(path).parent.resolve()
         existing = inventory.groups["all"].get_vars()
@@ -179,14 +179,14 @@ class InventoryModule(BaseInventoryPlugin):
                 "and the two sites would be merged; run once for each site"
             )
         try:
-            services_catalogue.bring(directory / "roles")
+            services_catalogue.add_role_directory(directory / "roles")
             document, catalogue = read(Path(path)), services_catalogue.load()
             if not document.keys() & {"zones", "pools"} and "holdfast" not in str(document.get("plugin")):
-                raise NoSiteError(f"{path}: is not a site file")
-            site = model.build(document, catalogue, path, self._inner(directory))
+                raise NotASiteFileError(f"{path}: is not a site file")
+            site = model.build(document, catalogue, path, self._cluster_networks(directory))
             groups = {*inventory.groups, *catalogue.services, *site.children, *site.variables}
             hosts = {*inventory.hosts, *(host.name for host in site.hosts)}
-            for warning in variable_files.check(directory, loader, model.OWN, groups, hosts):
+            for warning in variable_files.check(directory, loader, model.RESERVED_VARIABLES, groups, hosts):
                 self.display.warning(warning)
             lab = site_lab.find(os.environ) if site.lab else None
             if lab and lab.state:
@@ -201,30 +201,30 @@ class InventoryModule(BaseInventoryPlugin):
                 f"Ansible parsed {' and '.join(misparsed)} as inventory sources, and created groups from their "
                 f"contents: pass the file, -i {path}, instead of its directory, or set ignore_patterns (docs/site.md)"
             )
-        for dependency, dependents in model.without_used(site, catalogue).items():
+        for dependency, dependents in model.missing_dependencies(site, catalogue).items():
             self.display.warning(
                 f"{path}: {', '.join(dependents)}: requires {dependency}, which no host runs; "
                 "members cannot be restarted"
             )
-        if document.get("backups", True) and (services := model.without_copies(site, catalogue)):
+        if document.get("backups", True) and (services := model.services_without_backups(site, catalogue)):
             self.display.warning(
                 f"{path}: no backups are configured for {', '.join(services)}: add the service backup_store to a pool, "
                 "or set `backups: false`"
             )
         inventory.add_group(PLAN)
         inventory.set_variable(PLAN, PLAN, self._plan(site, directory, catalogue))
-        self._fill(site, directory, lab)
+        self._populate(site, directory, lab)
         # Add empty groups too: Ansible warns about a play for an unknown group.
         for service in sorted(catalogue.services.keys() - inventory.hosts.keys()):
             inventory.add_group(service)
         variables = lab.variables() if lab else {}
         store.preload(directory, {"site_name": site.name, **variables}, loader)
 
-    def _inner(self, directory: Path) -> dict[str, list[str]]:
+    def _cluster_networks(self, directory: Path) -> dict[str, list[str]]:
         """Return the pod and service networks by variable, or nothing if group_vars cannot be read yet."""
         networks = {"site_pod_network": POD_NETWORK, "site_service_network": SERVICE_NETWORK}
         try:
-            variables = store.of_all_hosts(directory, {}, self.loader)
+            variables = store.common_variables(directory, {}, self.loader)
             templar = Templar(self.loader, variables=variables)
             values = {name: templar.template(variables.get(name, default)) for name, default in networks.items()}
         except AnsibleError:
@@ -239,13 +239,15 @@ class InventoryModule(BaseInventoryPlugin):
             with contextlib.suppress(AnsibleError):  # Ansible reports the error when it reads the file itself
                 files = VarsModule().get_vars(self.loader, str(directory), [Host(host.name)])
             plan["hosts"][host.name] = {**host.variables, **files, **plan["hosts"][host.name]}
-        deployed = model.carried_by(site)
+        deployed = model.populated_groups(site)
         return {
             **plan,
-            "services": sorted(name for name, service in catalogue.services.items() if service.concerns(deployed)),
+            "services": sorted(
+                name for name, service in catalogue.services.items() if service.is_in_inventory(deployed)
+            ),
         }
 
-    def _fill(self, site: model.Site, directory: Path, lab: site_lab.Lab | None) -> None:
+    def _populate(self, site: model.Site, directory: Path, lab: site_lab.Lab | None) -> None:
         inventory = self.inventory
         shared = {
             "site_directory": str(directory),
@@ -269,7 +271,7 @@ class InventoryModule(BaseInventoryPlugin):
             inventory.add_group(group)
             for name, value in variables.items():
                 inventory.set_variable(group, name, value)
-        pools = {pool: self._of_pool(site, directory, pool) for pool in {host.pool for host in site.hosts}}
+        pools = {pool: self._pool_variables(site, directory, pool) for pool in {host.pool for host in site.hosts}}
         for host in site.hosts:
             inventory.add_host(host.name)
             host_vars = {**pools[host.pool], **host.variables}
@@ -278,13 +280,15 @@ class InventoryModule(BaseInventoryPlugin):
             inventory.add_child(f"zone_{host.zone}", host.name)
             inventory.add_child(f"pool_{host.pool}", host.name)
 
-    def _of_pool(self, site: model.Site, directory: Path, pool: str) -> dict[str, Any]:
+    def _pool_variables(self, site: model.Site, directory: Path, pool: str) -> dict[str, Any]:
         """Return the pool variables to set on each host, because group_vars/all overrides a plugin's group variables.
 
         Variables in the pool's own group_vars file are omitted, so that this file keeps its precedence.
         """
         group = f"pool_{pool}"
-        pool_vars = {name: value for name, value in site.variables[group].items() if name not in model.OWN}
+        pool_vars = {
+            name: value for name, value in site.variables[group].items() if name not in model.RESERVED_VARIABLES
+        }
         if not pool_vars:
             return {}
         with contextlib.suppress(AnsibleError):  # Ansible reports the error when it reads the file itself

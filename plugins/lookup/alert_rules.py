@@ -44,7 +44,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rule
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import SiteLookup
 
 
 class LookupModule(SiteLookup):
@@ -52,7 +52,7 @@ class LookupModule(SiteLookup):
 
     about = "the alerting rules"
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Return the rule groups."""
         hosts = [host["name"] for host in inventory.hosts("keepalived", catalogue)]
         addresses, instances = (inventory.settings(hosts, f"keepalived_{name}") for name in ("address", "instances"))

@@ -60,6 +60,6 @@ class LookupModule(LookupBase):
         self.set_options(var_options=variables, direct=kwargs)
         try:
             lock = artifact_lock.load(self.get_option("lock"))
-            return [artifact.version for artifact in lock.chosen(map(str, terms))]
+            return [artifact.version for artifact in lock.select(map(str, terms))]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

@@ -80,7 +80,7 @@ class LookupModule(LookupBase):
             server = store.read(backup.STORE)["host_key"]
             for service in services:
                 keys = backup.Keys(service, store.read(service)[backup.KEY], server, secrets)
-                for state, logins in backup.trials(keys, phase, hosts, port).items():
+                for state, logins in backup.login_checks(keys, phase, hosts, port).items():
                     result[state] += logins
         except (InvalidError, SecretsError) as error:
             raise AnsibleError(str(error)) from error

@@ -65,7 +65,7 @@ class LookupModule(LookupBase):
             catalogue = services_catalogue.load(check=False)
             catalogue.service(str(terms[0]))
             groups = Inventory(variables, self._templar).groups_with_hosts()
-            uses = [use for service in catalogue.placed(groups) for use in service.uses if use.of == terms[0]]
+            uses = [use for service in catalogue.site_services(groups) for use in service.uses if use.of == terms[0]]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         check = bool(self._templar.template(variables.get("ansible_check_mode", False)))

@@ -65,16 +65,19 @@ class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
         """Return the path."""
         self.set_options(var_options=variables, direct=kwargs)
-        site, directory = Path(self.get_option("lock") or lock.LOCK), mirror.default(self.get_option("directory"))
+        site, directory = (
+            Path(self.get_option("lock") or lock.LOCK),
+            mirror.resolve_directory(self.get_option("directory")),
+        )
         try:
-            return [str(naming(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP)))]
+            return [str(lock_file_for(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP)))]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
 
 
-def naming(version: str, site: Path, directory: Path, scratch: Path) -> Path:
+def lock_file_for(version: str, site: Path, directory: Path, scratch: Path) -> Path:
     """Return a lock file for the version. Raises AnsibleError if the site does not pin it and the mirror lacks it."""
-    (locked,) = lock.load(site).chosen(["consul"])
+    (locked,) = lock.load(site).select(["consul"])
     if locked.version == version:
         return site
     for source in (site, lock.LOCK):
@@ -82,7 +85,7 @@ def naming(version: str, site: Path, directory: Path, scratch: Path) -> Path:
         document["artifacts"] = {"consul": {**document["artifacts"]["consul"], "version": version}}
         with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=scratch, suffix=".yml", delete=False) as file:
             json.dump(document, file)
-        _, archives = mirror.offers(directory, lock.load(file.name).chosen(["consul"]), "")
+        _, archives = mirror.offers(directory, lock.load(file.name).select(["consul"]), "")
         if archives:
             return Path(file.name)
     raise AnsibleError(

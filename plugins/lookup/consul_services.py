@@ -60,7 +60,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 #: Consul's servers register themselves under this name.
-OWN = "consul"
+SERVER_SERVICE = "consul"
 
 
 class LookupModule(LookupBase):
@@ -78,18 +78,20 @@ class LookupModule(LookupBase):
             inventory = Inventory(variables or {}, self._templar)
             overrides = inventory.overrides()
             services = {}
-            for service in inventory.carried(catalogue):
+            for service in inventory.host_services(catalogue):
                 ports = {port: catalogue.port(service.name, port, overrides) for port in service.ports}
-                if service.name != OWN and (generated := offer(service, self.get_option("host"), ports)):
+                if service.name != SERVER_SERVICE and (
+                    generated := service_definition(service, self.get_option("host"), ports)
+                ):
                     services[service.name] = generated
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         token = {"token": self.get_option("token")} if self.get_option("token") else {}
-        services |= {name: starting_healthy(definition) for name, definition in terms[0].items()}
+        services |= {name: with_passing_checks(definition) for name, definition in terms[0].items()}
         return [[{"name": name, **token, **definition} for name, definition in sorted(services.items())]]
 
 
-def starting_healthy(service: Mapping[str, Any]) -> dict[str, Any]:
+def with_passing_checks(service: Mapping[str, Any]) -> dict[str, Any]:
     """Make a service's checks start as passing.
 
     Consul starts them as critical, so each agent restart would remove the service from DNS for up to one interval. TTL
@@ -107,7 +109,9 @@ def starting_healthy(service: Mapping[str, Any]) -> dict[str, Any]:
     return result
 
 
-def offer(service: services_catalogue.Service, host: Mapping[str, str], ports: Mapping[str, int]) -> dict[str, Any]:
+def service_definition(
+    service: services_catalogue.Service, host: Mapping[str, str], ports: Mapping[str, int]
+) -> dict[str, Any]:
     """Return the Consul definition of a site service; empty if the service has neither a login nor a probe.
 
     ports: the numbers of the service's ports, by name.

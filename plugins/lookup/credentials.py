@@ -58,7 +58,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, split_path
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import truth
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 
 CA = "/etc/holdfast/ca.crt"  # role base
@@ -79,9 +79,9 @@ class LookupModule(LookupBase):
             for number, entry in enumerate(terms[0] if len(terms) == 1 else terms):
                 path = _path(entry, f"credentials[{number}]")
                 secret = read(path)
-                if phase and not rotation.at(secret, phase, controller.name()):
+                if phase and not rotation.is_at_phase(secret, phase, controller.name()):
                     continue
-                user, own = str(entry.get("user") or split_path(path)[1]), truth(entry.get("own", False))
+                user, own = str(entry.get("user") or split_path(path)[1]), to_bool(entry.get("own", False))
                 account = rotation.credential(user, secret, version, own=own)
                 if account:
                     account_fields = {"user": account.user, "password": account.password}
@@ -89,7 +89,7 @@ class LookupModule(LookupBase):
                         key: value for key, value in entry.items() if key not in ("own", "api_key")
                     } | account_fields
                     if version == "current" and entry.get("api_key") is not None:
-                        completed["api_key"] = key_of(variables["inventory_hostname"], entry, secret)
+                        completed["api_key"] = api_key_declaration(variables["inventory_hostname"], entry, secret)
                     credentials.append(
                         completed if "login" in completed else self._with_login(completed, path, variables)
                     )
@@ -120,7 +120,7 @@ def _path(entry: Any, where: str) -> str:
     return str(entry["secret"])
 
 
-def key_of(host: str, entry: Mapping[str, Any], secret: Secret) -> dict[str, Any]:
+def api_key_declaration(host: str, entry: Mapping[str, Any], secret: Secret) -> dict[str, Any]:
     """Return an entry's API key declaration, with the key's name added. Raises SecretsError."""
     if secret.policy is not None and secret.policy.rotation == "replace":
         raise SecretsError(

@@ -46,7 +46,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards import panels
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import SiteLookup
 
 
 class LookupModule(SiteLookup):
@@ -54,6 +54,6 @@ class LookupModule(SiteLookup):
 
     about = "the dashboards"
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:  # noqa: ARG002 - the interface
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:  # noqa: ARG002 - the interface
         """Return the dashboards."""
         return panels.dashboards(services)

@@ -64,9 +64,9 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings, resolved
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings, resolve_sites
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
@@ -84,6 +84,8 @@ class LookupModule(LookupBase):
             resolver=Resolver.parse(self.get_option("resolver")),
         )
         try:
-            return [resolved(terms[0], Known.of(Inventory(variables or {}, self._templar)), settings)]
+            return [
+                resolve_sites(terms[0], SiteContext.from_inventory(Inventory(variables or {}, self._templar)), settings)
+            ]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

@@ -75,12 +75,12 @@ class LookupModule(LookupBase):
         accounts: list[dict[str, Any]] = []
         with reader(variables or {}, self._templar, self._loader) as read:
             if self.get_option("drained"):
-                since = leaving(terms[0], read)
+                since = draining_secrets(terms[0], read)
                 inventory = Inventory(variables or {}, self._templar)
-                return [{"hosts": inventory.holders(since), "since": min(since.values(), default=0.0)}]
+                return [{"hosts": inventory.credential_holders(since), "since": min(since.values(), default=0.0)}]
             for name, entry in terms[0].items():
                 location = f"elasticsearch_users.{name}"
-                path = str(users.judged(location, entry, KEYS)["secret"])
+                path = str(users.validate_user(location, entry, KEYS)["secret"])
                 attributes = {
                     "roles": words(entry.get("roles") or [], f"{location}.roles"),
                     "full_name": str(entry.get("full_name") or ""),
@@ -89,14 +89,15 @@ class LookupModule(LookupBase):
         return [accounts]
 
 
-def leaving(declared: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, float]:
+def draining_secrets(declared: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, float]:
     """Return the secrets that this run is draining, each with the time at which clients got the new value."""
     paths = [
-        str(users.judged(f"elasticsearch_users.{name}", entry, KEYS)["secret"]) for name, entry in declared.items()
+        str(users.validate_user(f"elasticsearch_users.{name}", entry, KEYS)["secret"])
+        for name, entry in declared.items()
     ]
     secrets = {path: read(path) for path in paths}
     return {
         path: datetime.fromisoformat(secret.journal.switched).timestamp()
         for path, secret in secrets.items()
-        if secret.journal and rotation.at(secret, "drained", controller.name())
+        if secret.journal and rotation.is_at_phase(secret, "drained", controller.name())
     }

@@ -38,7 +38,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file, figures
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file, site_metrics
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
@@ -58,9 +58,9 @@ class LookupModule(LookupBase):
         try:
             store = open_store(variables, self._templar, self._loader)
             secrets = {f"{owner}/{name}": item for owner in store.owners() for name, item in store.read(owner).items()}
-            records = evidence.readable(evidence.read(evidence_file.path(variables, self._templar))[0])
+            records = evidence.valid_records(evidence.read(evidence_file.path(variables, self._templar))[0])
             groups = Inventory(variables, self._templar).groups_with_hosts()
             services = catalogue.load(check=False).backed_up(groups)
         except (SecretsError, InvalidError, evidence.EvidenceError) as error:
             raise AnsibleError(str(error)) from error
-        return [figures.metrics(secrets, records, [item.name for item in services if "drill" in item.verbs])]
+        return [site_metrics.metrics(secrets, records, [item.name for item in services if "drill" in item.verbs])]

@@ -67,7 +67,7 @@ class LookupModule(LookupBase):
         try:
             catalogue = services_catalogue.load(check=False)
             inventory = Inventory(variables or {}, self._templar)
-            services = inventory.carried(catalogue)
+            services = inventory.host_services(catalogue)
             inbound = flows.inbound(catalogue, inventory, services, inventory.overrides())
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

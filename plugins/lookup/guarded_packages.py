@@ -37,12 +37,12 @@ from collections.abc import Sequence
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import HostLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import HostLookup
 
 
 class LookupModule(HostLookup):
     """`lookup('holdfast.platform.guarded_packages')`."""
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[str]:  # noqa: ARG002 - the interface
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[str]:  # noqa: ARG002 - the interface
         """Return the sorted package patterns."""
         return sorted({package for service in services for package in service.packages})

@@ -72,23 +72,25 @@ class LookupModule(LookupBase):
             hosts = inventory.hosts("site", catalogue.load(check=False))
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
-        connections = {host["name"]: self._own(inventory.variables_of(host["name"]), variables) for host in hosts}
+        connections = {
+            host["name"]: self._connection_variables(inventory.variables_of(host["name"]), variables) for host in hosts
+        }
         if self.get_option("here"):
             connection_loader.get("ssh", class_only=True)  # registers its options, even if no host uses the plugin
-            candidates = jumps.way(
-                [_connection(name, settings) for name, settings in connections.items()], jumps.effective
+            candidates = jumps.resolve_hops(
+                [_connection(name, settings) for name, settings in connections.items()], jumps.effective_config
             )
         else:
             candidates = {
                 word
                 for settings in connections.values()
                 for key in ARGUMENTS
-                for word in jumps.named(settings.get(key, ""))
+                for word in jumps.candidate_hosts(settings.get(key, ""))
             }
         names = {host["name"]: {host["name"], host["address"], host["fqdn"]} for host in hosts}
         return [[name for name, aliases in names.items() if candidates & (aliases | {connections[name].get(ADDRESS)})]]
 
-    def _own(self, raw: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, str]:
+    def _connection_variables(self, raw: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, str]:
         """Return a host's connection variables from the inventory. They may refer to other hosts through `hostvars`."""
         templar = self._templar.copy_with_new_env(available_variables={**variables, **raw})
         return {key: str(templar.template(raw[key])) for key in (*ARGUMENTS, ADDRESS) if raw.get(key)}

@@ -57,7 +57,7 @@ from typing import Any
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import deck, kong
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 
@@ -71,14 +71,14 @@ class LookupModule(LookupBase):
         declared = dict(terms[0])
         roots = str(declared.pop("roots"))
         with reader(variables or {}, self._templar, self._loader) as read_secret:
-            entities = kong.configuration(
-                declared, Known.of(Inventory(variables or {}, self._templar)), read_secret, roots
+            entities = kong.build_entities(
+                declared, SiteContext.from_inventory(Inventory(variables or {}, self._templar)), read_secret, roots
             )
-        entities = deck.merged(entities, self.get_option("deck"), self.get_option("deck_env"))
+        entities = deck.merge(entities, self.get_option("deck"), self.get_option("deck_env"))
         return [
             {
-                "text": kong.text(entities),
-                "shown": kong.shown(entities),
-                "names": kong.names(entities),
+                "text": kong.serialize(entities),
+                "shown": kong.serialize_redacted(entities),
+                "names": kong.certificate_names(entities),
             }
         ]

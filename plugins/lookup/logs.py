@@ -45,13 +45,13 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import HostLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import HostLookup
 
 
 class LookupModule(HostLookup):
     """`lookup('holdfast.platform.logs')`."""
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> dict[str, Any]:  # noqa: ARG002 - the interface
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> dict[str, Any]:  # noqa: ARG002 - the interface
         """Return the log sources of the services."""
         units = {
             unit: service.name

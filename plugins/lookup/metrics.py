@@ -59,7 +59,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import SiteLookup
 
 
 class LookupModule(SiteLookup):
@@ -67,6 +67,6 @@ class LookupModule(SiteLookup):
 
     about = "the metrics endpoints"
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Return the endpoints."""
         return metrics.jobs(catalogue, services, lambda name: inventory.hosts(name, catalogue), inventory.overrides())

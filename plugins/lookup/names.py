@@ -40,7 +40,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import SiteLookup
 
 
 class LookupModule(SiteLookup):
@@ -48,7 +48,7 @@ class LookupModule(SiteLookup):
 
     about = "the names"
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Return the list of names."""
         return [
             {"name": name, "address": host["address"]}

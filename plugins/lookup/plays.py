@@ -65,7 +65,12 @@ class LookupModule(LookupBase):
             text = plays.text(verb, services, tags, groups, selected)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
-        if verb in plays.NAMED and not selected and set(tags) <= {"all"} and not context.CLIARGS.get("syntax"):
+        if (
+            verb in plays.EXPLICIT_OPERATIONS
+            and not selected
+            and set(tags) <= {"all"}
+            and not context.CLIARGS.get("syntax")
+        ):
             Display().warning(f"no service is selected, so {verb} does nothing; add -e site_service=NAME")
         if verb == "main":
             plays.DEPLOYED.update(selected or services.services)

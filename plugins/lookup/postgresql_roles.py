@@ -56,7 +56,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import con
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import truth
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
 
 #: Keys that apply to the login users. All other keys apply to the role that they act as.
 USER_KEYS = ("connection_limit", "settings", "valid_until")
@@ -74,34 +74,34 @@ class LookupModule(LookupBase):
             raise AnsibleError("expected exactly one mapping of roles")
         with reader(variables or {}, self._templar, self._loader) as read:
             if self.get_option("drained"):
-                return [_leaving(terms[0], read)]
-            return [_expanded(terms[0], read)]
+                return [_outgoing_users(terms[0], read)]
+            return [_expand_roles(terms[0], read)]
 
 
-def _leaving(users: Mapping[str, Any], read: Callable[[str], Secret]) -> list[str]:
+def _outgoing_users(users: Mapping[str, Any], read: Callable[[str], Secret]) -> list[str]:
     secrets = {
         str(name): read(str(definition["secret"]))
         for name, definition in users.items()
         if (definition or {}).get("secret")
     }
-    draining = {name: one for name, one in secrets.items() if rotation.at(one, "drained", controller.name())}
+    draining = {name: one for name, one in secrets.items() if rotation.is_at_phase(one, "drained", controller.name())}
     old = [
-        rotation.credential(name, secret, "previous", own=_own(users, name))
+        rotation.credential(name, secret, "previous", own=_is_internal(users, name))
         for name, secret in sorted(draining.items())
         if rotation.alternates(secret)
     ]
     return [account.user for account in old if account]
 
 
-def _own(users: Mapping[str, Any], name: str) -> bool:
-    return truth((users.get(name) or {}).get("own", False))
+def _is_internal(users: Mapping[str, Any], name: str) -> bool:
+    return to_bool((users.get(name) or {}).get("own", False))
 
 
-def _expanded(users: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, dict[str, Any]]:
+def _expand_roles(users: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, dict[str, Any]]:
     roles: dict[str, dict[str, Any]] = {}
     for name, definition in users.items():
         entry = dict(definition or {})
-        path, own = entry.pop("secret", None), truth(entry.pop("own", False))
+        path, own = entry.pop("secret", None), to_bool(entry.pop("own", False))
         if path is None:
             roles[str(name)] = entry
             continue

@@ -51,7 +51,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import probes
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.whole import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.lookup_base import SiteLookup
 
 
 class LookupModule(SiteLookup):
@@ -59,6 +59,6 @@ class LookupModule(SiteLookup):
 
     about = "the probe targets"
 
-    def found(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
+    def build_result(self, services: Sequence[Service], catalogue: Catalogue, inventory: Inventory) -> list[Any]:
         """Return the probed members."""
         return probes.probes(catalogue, services, lambda name: inventory.hosts(name, catalogue), inventory.overrides())

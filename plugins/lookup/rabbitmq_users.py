@@ -56,7 +56,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import con
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation, users
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import truth
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
 
 KEYS = ("secret", "certificate", "own", "tags", "limits", "permissions", "topic_permissions")
 
@@ -69,29 +69,29 @@ class LookupModule(LookupBase):
         self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1 or not isinstance(terms[0], Mapping):
             raise AnsibleError("expected exactly one mapping of users")
-        build = _leaving if self.get_option("drained") else _accounts
+        build = _retiring_users if self.get_option("drained") else _accounts
         results: list[Any] = []
         with reader(variables or {}, self._templar, self._loader) as read:
             for name, spec in terms[0].items():
-                if isinstance(spec, Mapping) and truth(spec.get("certificate", False)) and not spec.get("secret"):
-                    results += [] if self.get_option("drained") else [{**_rights(spec), "name": str(name)}]
+                if isinstance(spec, Mapping) and to_bool(spec.get("certificate", False)) and not spec.get("secret"):
+                    results += [] if self.get_option("drained") else [{**_user_attributes(spec), "name": str(name)}]
                     continue
-                entry = users.judged(f"rabbitmq_users.{name}", spec, KEYS)
+                entry = users.validate_user(f"rabbitmq_users.{name}", spec, KEYS)
                 results += build(str(name), entry, read(str(entry["secret"])))
         return [results]
 
 
-def _rights(spec: Mapping[str, Any]) -> dict[str, Any]:
+def _user_attributes(spec: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in spec.items() if key not in ("secret", "certificate", "own")}
 
 
 def _accounts(name: str, spec: Mapping[str, Any], secret: Secret) -> list[dict[str, Any]]:
-    own = truth(spec.get("own", False))
-    return users.accounts(f"rabbitmq_users.{name}", "RabbitMQ", _rights(spec), spec["secret"], secret, own=own)
+    own = to_bool(spec.get("own", False))
+    return users.accounts(f"rabbitmq_users.{name}", "RabbitMQ", _user_attributes(spec), spec["secret"], secret, own=own)
 
 
-def _leaving(name: str, spec: Mapping[str, Any], secret: Secret) -> list[str]:
-    if not rotation.alternates(secret) or not rotation.at(secret, "drained", controller.name()):
+def _retiring_users(name: str, spec: Mapping[str, Any], secret: Secret) -> list[str]:
+    if not rotation.alternates(secret) or not rotation.is_at_phase(secret, "drained", controller.name()):
         return []
-    old = rotation.credential(name, secret, "previous", own=truth(spec.get("own", False)))
+    old = rotation.credential(name, secret, "previous", own=to_bool(spec.get("own", False)))
     return [old.user] if old else []

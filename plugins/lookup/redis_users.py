@@ -63,7 +63,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs imp
 KEYS = ("secret", "keys", "channels", "commands", "discovery")
 COMMANDS = ("+@all", "-@admin", "-@dangerous", "+info", "+role")
 #: Commands that key patterns do not limit: functions run with their callers' permissions; the rest see all key names.
-SHARED = ("-function", "-scan", "-randomkey", "-dbsize")
+DENIED_GLOBAL_COMMANDS = ("-function", "-scan", "-randomkey", "-dbsize")
 #: The commands that clients send to a Sentinel, https://redis.io/docs/latest/develop/reference/sentinel-clients/.
 DISCOVERY = (
     "+ping",
@@ -95,11 +95,11 @@ class LookupModule(LookupBase):
             raise AnsibleError("expected one mapping of users")
         with reader(variables or {}, self._templar, self._loader) as read:
             if self.get_option("drained"):
-                return [_leaving(terms[0], read)]
-            return [[_user(str(name), spec or {}, read) for name, spec in terms[0].items()]]
+                return [_cutoff_times(terms[0], read)]
+            return [[_build_user(str(name), spec or {}, read) for name, spec in terms[0].items()]]
 
 
-def _user(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
+def _build_user(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
     key_path = f"redis_users.{name}"
     unknown = sorted(set(spec) - set(KEYS))
     if unknown:
@@ -112,7 +112,7 @@ def _user(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> 
             f"{key_path}.secret: {spec['secret']} uses alternate rotation, but Redis supports two passwords: use 'dual'"
         )
     keys = words(spec.get("keys") or [], f"{key_path}.keys")
-    commands = COMMANDS if "*" in keys else (*COMMANDS, *SHARED)
+    commands = COMMANDS if "*" in keys else (*COMMANDS, *DENIED_GLOBAL_COMMANDS)
     return {
         "name": name,
         "passwords": rotation.passwords(secret),
@@ -123,7 +123,9 @@ def _user(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> 
     }
 
 
-def _leaving(users: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, str]:
+def _cutoff_times(users: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, str]:
     secrets = {str(name): read(str(spec["secret"])) for name, spec in users.items()}
-    draining = {name: secret for name, secret in secrets.items() if rotation.at(secret, "drained", controller.name())}
+    draining = {
+        name: secret for name, secret in secrets.items() if rotation.is_at_phase(secret, "drained", controller.name())
+    }
     return {name: secret.journal.switched for name, secret in sorted(draining.items()) if secret.journal}

@@ -64,6 +64,6 @@ class LookupModule(LookupBase):
             for use in uses:
                 if use.of == service and use.secret in (secrets := store.read(use.service)):
                     stored[f"{use.service}/{use.secret}"] = secrets[use.secret]
-            return [[path for path, secret in stored.items() if rotation.at(secret, phase, controller.name())]]
+            return [[path for path, secret in stored.items() if rotation.is_at_phase(secret, phase, controller.name())]]
         except (SecretsError, InvalidError) as error:
             raise AnsibleError(str(error)) from error

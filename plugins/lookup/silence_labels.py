@@ -52,7 +52,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs imp
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
-CUSTOM = (
+CUSTOM_VARIABLES = (
     "prometheus_jobs",
     "prometheus_extra_jobs",
     "prometheus_rules",
@@ -64,7 +64,7 @@ CUSTOM = (
 def _check(labels: dict[str, list[str]], inventory: Inventory) -> None:
     """Raise InvalidError, or warn, if a label value is not part of the site."""
     services = catalogue.load(check=False)
-    hosts, placed = inventory.hosts("site", services), services.placed(inventory.groups_with_hosts())
+    hosts, placed = inventory.hosts("site", services), services.site_services(inventory.groups_with_hosts())
     rules = [rule for group in metrics.rules(placed) for rule in group.get("rules") or ()]
     service_labels = {str((rule.get("labels") or {}).get("service", "")) for rule in rules}
     # The service label of an alert about a secret is the secret's owner.
@@ -77,7 +77,7 @@ def _check(labels: dict[str, list[str]], inventory: Inventory) -> None:
     }
     problems = silences.unknown(labels, known)
     servers = [inventory.variables_of(host["name"]) for host in inventory.hosts("prometheus", services)]
-    if problems and not any(server.get(name) for server in servers for name in CUSTOM):
+    if problems and not any(server.get(name) for server in servers for name in CUSTOM_VARIABLES):
         raise InvalidError(problems)
     for problem in problems:
         Display().warning(f"{problem}. The silence only matches alerts of your own jobs and rules")

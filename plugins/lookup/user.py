@@ -67,12 +67,12 @@ class LookupModule(LookupBase):
         except SecretsError as error:
             raise AnsibleError(str(error)) from error
         if self.get_option("all"):
-            return [[_described(account, secret) for account in rotation.accounts(user, secret, own=True)]]
+            return [[_describe_account(account, secret) for account in rotation.accounts(user, secret, own=True)]]
         account = rotation.credential(user, secret, own=True)
         return [account.user if account else user]
 
 
-def _described(account: rotation.Account, secret: Secret) -> dict[str, str]:
+def _describe_account(account: rotation.Account, secret: Secret) -> dict[str, str]:
     if account.login and account.password is not None:
         return {"name": account.user, "password": account.password}
     return {"name": account.user} | ({"former": secret.retired} if secret.retired is not None else {})

@@ -147,11 +147,11 @@ def main() -> None:
         module.fail_json(msg="this module must be called through its action plugin")
     try:
         host = versions.Host(platform.machine(), payload["files"])
-        specs = [versions.Wanted.of(entry) for entry in payload["wanted"]]
+        specs = [versions.ArtifactSpec.from_payload(entry) for entry in payload["wanted"]]
         held = host.held(specs, module.params["hold"])
         steps = host.plan([spec for spec in specs if spec.name not in held])
-        images = artifact_images.wanted(payload["images"], host.architecture)
-        missing_images = artifact_images.lacking(images, artifact_images.found()) if images else []
+        images = artifact_images.from_payload(payload["images"], host.architecture)
+        missing_images = artifact_images.find_missing(images, artifact_images.list_installed()) if images else []
         # Archives that have no download URL and have not been uploaded yet.
         to_upload = [step.offer.sha256 for step in steps if step.fetch and not step.offer.url]
         to_upload = [digest for digest in to_upload if digest not in payload["files"]]
@@ -165,7 +165,7 @@ def main() -> None:
         changed=bool(changed) or any(step.fetch for step in steps),
         ask=to_upload,
         places={step.wanted.name: str(step.target) for step in steps},
-        programs=[] if to_upload and not module.check_mode else versions.changed_programs(changed),
+        programs=[] if to_upload and not module.check_mode else versions.changed_binaries(changed),
         missing=[step.wanted.name for step in steps if step.fetch],
         held=held,
         missing_images=[image.reference for image in missing_images],

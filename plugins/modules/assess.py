@@ -121,8 +121,8 @@ seen:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._assess import look
-from ansible_collections.holdfast.platform.plugins.module_utils._host import settled
+from ansible_collections.holdfast.platform.plugins.module_utils._assess import collect
+from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
 
 
 def main() -> None:
@@ -143,14 +143,14 @@ def main() -> None:
     params = module.params
     if params["state"] != "looked":
         module.fail_json(msg=f"state {params['state']} requires the action plugin; call this module from a task")
-    managed = look.known()
+    managed = collect.managed_services()
     new = {name: service for name, service in params["services"].items() if name not in managed}
-    result = {"changed": False, "known": managed, "name": look.name()}
+    result = {"changed": False, "known": managed, "name": collect.hostname()}
     if params["key"]:
-        result["settled"] = settled.standing(params["key"])
+        result["settled"] = result_cache.valid_entries(params["key"])
     if params["founding"] and not new:
         module.exit_json(**result)
-    module.exit_json(**result, seen=look.look(new, params["peers"]))
+    module.exit_json(**result, seen=collect.collect_facts(new, params["peers"]))
 
 
 if __name__ == "__main__":

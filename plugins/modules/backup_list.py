@@ -72,13 +72,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import listings, repository, restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import listings, repository, restic
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
 def read(service: str) -> list[dict[str, Any]]:
     """Return the repositories of one service, or one unnamed entry with the error if they cannot be listed."""
-    lister = listings.get(service) if service in listings.KINDS else repository.of_restic
+    lister = listings.get(service) if service in listings.KINDS else repository.list_restic_repositories
     try:
         return [asdict(entry) for entry in lister(service)]
     except (Failed, restic.BackupError) as error:

@@ -190,10 +190,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine, wire
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.store import Store
-from ansible_collections.holdfast.platform.plugins.module_utils._host import settled
+from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
 
 # A result is not cached if any of these keys is set, because work was done or is still pending.
-UNSETTLED = ("changed", "missing", "drift", "effects", "recovered", "confirm", "warnings")
+UNCACHEABLE_KEYS = ("changed", "missing", "drift", "effects", "recovered", "confirm", "warnings")
 
 
 def main() -> None:
@@ -229,9 +229,13 @@ def main() -> None:
         module.fail_json(msg=str(refusal), **refusal.facts)
     except (OSError, ValueError) as error:
         module.fail_json(msg=f"bundle {module.params['name']}: {error}")
-    if not module.check_mode and not any(result.get(key) for key in UNSETTLED):
+    if not module.check_mode and not any(result.get(key) for key in UNCACHEABLE_KEYS):
         cached_result = {key: value for key, value in result.items() if key != "diff"}
-        settled.leave(request.get("mark", ""), cached_result, [*settled.ACCOUNTS, *Store(request["name"]).rests_on()])
+        result_cache.save(
+            request.get("mark", ""),
+            cached_result,
+            [*result_cache.ACCOUNTS, *Store(request["name"]).cache_dependencies()],
+        )
     module.exit_json(**result)
 
 

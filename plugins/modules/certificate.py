@@ -128,7 +128,7 @@ round_trips:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.requests import Task, converge
-from ansible_collections.holdfast.platform.plugins.module_utils._host import settled
+from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
@@ -157,7 +157,7 @@ def main() -> None:
     except OSError as error:
         module.fail_json(msg=f"{error.filename}: {error.strerror}")
     if not (result["changed"] or module.check_mode):
-        settled.leave(module.params["mark"], result, [*settled.ACCOUNTS, *task.rests_on])
+        result_cache.save(module.params["mark"], result, [*result_cache.ACCOUNTS, *task.cache_dependencies])
     module.exit_json(**result)
 
 

@@ -66,23 +66,23 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: Seconds that a problem must persist to be reported, because a server that has just started lags behind the leader.
-PATIENCE = 15
+GRACE_PERIOD = 15
 
 
 def check(params: dict[str, Any]) -> dict[str, Any]:
     """Check the cluster once, and return the problems, the leader and the server versions."""
     access = cluster.Access(params["ca"], params["tokens"])
-    view, security = cluster.read(params["members"], access), rules.More()
+    view, security = cluster.read(params["members"], access), rules.SecurityState()
     reachable_urls = [url for name, url in params["members"].items() if name not in view.silent]
     problems = []
     if not view.error:
         try:
             with access.client(reachable_urls) as client, Client(reachable_urls, ca=access.ca) as anonymous:
-                cluster.admitted(client, access.tokens)
+                cluster.select_token(client, access.tokens)
                 security = rules.read(client, anonymous)
         except Failed as error:
             problems.append(str(error))
-    problems = [*rules.judge(params["members"], view, security, upgrading=params["upgrading"]), *problems]
+    problems = [*rules.find_problems(params["members"], view, security, upgrading=params["upgrading"]), *problems]
     versions = {name: server.version for name, server in view.servers.items()}
     return {"problems": problems, "leader": view.leader, "versions": versions}
 
@@ -96,7 +96,7 @@ def main() -> None:
         result.update(check(module.params))
         return list(result["problems"])
 
-    if problems := until(poll, PATIENCE, 1):
+    if problems := until(poll, GRACE_PERIOD, 1):
         module.fail_json(msg=f"Consul: {'; '.join(problems)}", **result)
     module.exit_json(changed=False, **result)
 

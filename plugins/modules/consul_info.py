@@ -83,10 +83,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 def inspect(params: dict[str, Any]) -> dict[str, Any]:
     """Determine the version that a normal deploy installs."""
     server = params["kind"] == "server"
-    required = installation.held_version(server=server) or releases.for_new_member(
+    required = installation.pinned_version(server=server) or releases.for_new_member(
         params["version"], releases.running(params["members"], params["ca"]), server=server
     )
-    install = "" if required == installation.version() and installation.works() else required
+    install = "" if required == installation.version() and installation.binary_runs() else required
     return {"install": install, "anonymous_services": [] if server else installation.anonymous_services()}
 
 

@@ -76,34 +76,34 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster, founding, leaving
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, cluster, removal
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 
-def form(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
-    status = cluster.ask(params["members"][params["name"]], access)
-    if isinstance(status, cluster.Answer) and status.peers:
+def bootstrap_server(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
+    status = cluster.query_server(params["members"][params["name"]], access)
+    if isinstance(status, cluster.ServerStatus) and status.peers:
         return {"changed": False}
     if not check:
-        founding.found(params["unit"], len(params["members"]))
-        founding.wait(params["members"], access, params["timeout"])
+        bootstrap.bootstrap_cluster(params["unit"], len(params["members"]))
+        bootstrap.wait_for_leader(params["members"], access, params["timeout"])
     return {"changed": True}
 
 
-def remove(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
+def remove_server(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
     others = {name: url for name, url in params["members"].items() if name != params["name"]}
     # If the removed server was the leader, an election is in progress.
     until(lambda: cluster.read(others, access).error, 0 if check else 30, 1)
     view = cluster.read(others, access)
-    leaving.check(params["name"], view)
+    removal.check_removable(params["name"], view)
     changed = params["name"] in view.servers
     if not check:
         reachable_urls = [url for name, url in others.items() if name not in view.silent]
         with access.client(reachable_urls) as client:
-            cluster.admitted(client, access.tokens)
-            changed = leaving.leave(client, params["name"], params["timeout"])
+            cluster.select_token(client, access.tokens)
+            changed = removal.remove_server(client, params["name"], params["timeout"])
         view = cluster.read(others, access)
     servers = sorted(set(view.servers) - {params["name"]})
     return {"changed": changed, "leader": view.leader, "servers": servers}
@@ -114,8 +114,8 @@ def remove_agent(params: dict[str, Any], access: cluster.Access, *, check: bool)
     if view.error:
         raise Failed(f"{params['name']} was not removed: {view.error}")
     with access.client([url for name, url in params["members"].items() if name not in view.silent], 30) as client:
-        cluster.admitted(client, access.tokens)
-        changed = leaving.remove_agent(client, params["name"], params["timeout"], check_only=check)
+        cluster.select_token(client, access.tokens)
+        changed = removal.remove_agent(client, params["name"], params["timeout"], check_only=check)
     return {"changed": changed, "leader": view.leader, "servers": sorted(view.servers)}
 
 
@@ -132,7 +132,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    action = form if params["state"] == "formed" else {"server": remove, "agent": remove_agent}[params["kind"]]
+    action = (
+        bootstrap_server
+        if params["state"] == "formed"
+        else {"server": remove_server, "agent": remove_agent}[params["kind"]]
+    )
     try:
         module.exit_json(**action(params, cluster.Access(params["ca"], params["tokens"]), check=module.check_mode))
     except Failed as error:

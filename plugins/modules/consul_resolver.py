@@ -89,7 +89,7 @@ def main() -> None:
             changed = resolver.put_first(address, check=module.check_mode)
         except OSError as error:
             module.fail_json(msg=f"cannot add `nameserver {address}` to {resolver.FILE}: {error.strerror}")
-        for problem in resolver.obstacles(address):
+        for problem in resolver.manual_problems(address):
             module.warn(problem)
     module.exit_json(changed=changed, resolved=resolver.is_resolved())
 

@@ -95,14 +95,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import credentials, founding, lineage
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, credentials, lineage
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import restore as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.snapshot import ACCESS as LOGIN
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.snapshot import SNAPSHOT
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 COUNTS = ("keys", "services", "tokens_kept", "tokens_returned")
@@ -110,34 +110,34 @@ COUNTS = ("keys", "services", "tokens_kept", "tokens_returned")
 
 def refuse_ambiguity(settings: restic.Settings) -> None:
     """Raise Failed if the reachable repositories contain backups of more than one cluster."""
-    listed = [listing for listing in restic.all_copies(settings).values() if not isinstance(listing, str)]
+    listed = [listing for listing in restic.list_all_backups(settings).values() if not isinstance(listing, str)]
     backups = [backup for listing in listed for backup in listing]
 
-    def describe(backup: restic.Copy) -> dict[str, Any]:
-        return dict(restic.described(settings, backup)["figures"])
+    def describe(backup: restic.StoredBackup) -> dict[str, Any]:
+        return dict(restic.read_manifest(settings, backup)["figures"])
 
     if reason := lineage.ambiguity(backups, describe):
         raise Failed(f"Nothing was restored: {reason}")
 
 
-def restored(module: AnsibleModule, place: Path, aside: Path) -> dict[str, Any]:
+def restore_backup(module: AnsibleModule, place: Path, aside: Path) -> dict[str, Any]:
     """Restore the downloaded backup, and return the resulting counts."""
     params = module.params
     access, current_token = Access(params["ca"], params["tokens"]), params["tokens"][0]
-    founding.wait(params["members"], access, params["timeout"])
+    bootstrap.wait_for_leader(params["members"], access, params["timeout"])
     with access.client(list(params["members"].values()), timeout=600) as client:
         # After an interrupted restore, the cluster may accept only the backup's tokens.
-        backup_token = rules.access(place / LOGIN)
-        founding.enter(client, [*params["tokens"], backup_token])
+        backup_token = rules.read_backup_token(place / LOGIN)
+        bootstrap.authenticate(client, [*params["tokens"], backup_token])
         if not aside.exists():
-            rules.keep(client, aside)
-        rules.admit(client, current_token, backup_token, params["timeout"])
+            rules.save_current_state(client, aside)
+        rules.ensure_management_token(client, current_token, backup_token, params["timeout"])
         acls = credentials.save(client, place / "credentials.json")
         rules.restore(client, place / SNAPSHOT, current_token, backup_token, params["timeout"])
         rejected, revived = credentials.reapply(client, acls)
         counts = {**rules.count(client), "tokens_kept": len(acls["token"]), "tokens_returned": len(revived)}
-        sessions = rules.end_sessions(client)
-        rules.renew(client)
+        sessions = rules.destroy_sessions(client)
+        rules.deregister_stale_nodes(client)
     counts["tokens_kept"] -= sum(1 for label in rejected if label.startswith("token "))
     if rejected:
         module.warn(f"These ACL objects could not be reapplied after the restore; recreate them: {', '.join(rejected)}")
@@ -162,10 +162,10 @@ def main() -> None:
     )
     params = module.params
     try:
-        settings, backup = restic.load(params["settings"]), restic.Copy.of(params["copy"])
+        settings, backup = restic.load(params["settings"]), restic.StoredBackup.of(params["copy"])
         directory = settings.home / "restore" / backup.id
         previous_state = settings.home / f"before-{params['token']}.snap"
-        with restoring("consul"):
+        with restore_lock("consul"):
             if params["state"] == "prepared":
                 if not params["named"]:
                     refuse_ambiguity(settings)
@@ -174,7 +174,9 @@ def main() -> None:
                 module.exit_json(changed=False, figures=manifest["figures"])
             if module.check_mode:
                 module.exit_json(changed=True, aside=str(previous_state), counts=dict.fromkeys(COUNTS, 0), sessions=0)
-            module.exit_json(changed=True, aside=str(previous_state), **restored(module, directory, previous_state))
+            module.exit_json(
+                changed=True, aside=str(previous_state), **restore_backup(module, directory, previous_state)
+            )
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=str(error))
 

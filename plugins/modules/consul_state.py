@@ -160,48 +160,55 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import founding, keyring, model, state
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, keyring, model, state
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, admitted, joining, read
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Plan, plan, shown
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import (
+    Access,
+    pending_voters,
+    read,
+    select_token,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Plan, plan, render_diff
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 NAMES = {"type": "list", "elements": "str", "default": []}
 
 
-def reconcile(given: dict[str, Any], wishes: model.Wishes, *, check: bool) -> tuple[bool, Plan, list[str]]:
+def reconcile(given: dict[str, Any], wishes: model.DesiredState, *, check: bool) -> tuple[bool, Plan, list[str]]:
     """Return whether the cluster exists, the plan that was applied, and descriptions of the other changes."""
     access = Access(given["ca"], given["tokens"])
     try:
-        exists = founding.formed(given["members"], access, 0 if check else given["timeout"])
+        exists = bootstrap.cluster_exists(given["members"], access, 0 if check else given["timeout"])
     except Failed:
         if not check:
             raise
         exists = False  # no server is running yet
     if not exists:
-        return False, plan(state.remembering(wishes), {}), []
+        return False, plan(state.with_bookkeeping(wishes), {}), []
     with access.client(list(given["members"].values()), timeout=30) as client:
-        if check and not admitted(client, given["tokens"]):
-            return True, plan(state.remembering(wishes), {}), []
-        acl_bootstrap = ["bootstrap the ACL system"] if not check and founding.enter(client, given["tokens"]) else []
+        if check and not select_token(client, given["tokens"]):
+            return True, plan(state.with_bookkeeping(wishes), {}), []
+        acl_bootstrap = (
+            ["bootstrap the ACL system"] if not check and bootstrap.authenticate(client, given["tokens"]) else []
+        )
         if check:
-            wishes = state.remembering(wishes)
+            wishes = state.with_bookkeeping(wishes)
             applied = plan(wishes, state.read(client, wishes))
         else:
             applied = state.reconcile(client, wishes)
-        other_changes = state.keep_servers(client, len(given["members"]), check=check)
-        other_changes += state.join(client, given["peers"], given["owner"], check=check)
-        requests = state.ring(client, given["gossip"], given["former_gossip"])
+        other_changes = state.configure_autopilot(client, len(given["members"]), check=check)
+        other_changes += state.reconcile_peerings(client, given["peers"], given["owner"], check=check)
+        requests = state.plan_keyring(client, given["gossip"], given["former_gossip"])
         if not check:
-            keyring.carry_out(client, requests)
-            settle(given, access)
+            keyring.apply(client, requests)
+            wait_for_voters(given, access)
     return True, applied, [*acl_bootstrap, *other_changes, *(request.words for request in requests)]
 
 
-def settle(given: dict[str, Any], access: Access) -> None:
+def wait_for_voters(given: dict[str, Any], access: Access) -> None:
     """Wait until all running members are voters. Raises Failed."""
-    pending = until(lambda: joining(read(given["members"], access)), given["timeout"], 1)
+    pending = until(lambda: pending_voters(read(given["members"], access)), given["timeout"], 1)
     if pending:
         raise Failed(f"timed out after {given['timeout']} s: {'; '.join(pending)}; see its log: journalctl -u consul")
 
@@ -242,7 +249,7 @@ def main() -> None:
     )
     params = module.params
     try:
-        desired = model.declared(params, params["owner"])
+        desired = model.parse_desired_state(params, params["owner"])
         exists, applied, other_changes = reconcile(params, desired, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=str(error))
@@ -251,9 +258,9 @@ def main() -> None:
     module.exit_json(
         changed=bool(applied.steps or other_changes),
         formed=exists,
-        steps=[*other_changes, *(step.words for step in applied.steps)],
+        steps=[*other_changes, *(step.description for step in applied.steps)],
         kept=[str(key) for key in applied.kept],
-        diff=shown(applied.steps),
+        diff=render_diff(applied.steps),
     )
 
 

@@ -189,14 +189,16 @@ def main() -> None:
     try:
         credentials = certificate_credentials.parse(module.params["credentials"])
         if state == "present":
-            changed, written = certificate_credentials.present(credentials, check=module.check_mode)
+            changed, written = certificate_credentials.ensure_present(credentials, check=module.check_mode)
             module.exit_json(changed=changed, paths=[str(credential.path) for credential in written])
-        check_login = certificate_credentials.accepted if state == "accepted" else certificate_credentials.refused
+        check_login = (
+            certificate_credentials.check_accepted if state == "accepted" else certificate_credentials.check_rejected
+        )
         problems = [f"{entry.secret}: {reason}" for entry in credentials for reason in [check_login(entry)] if reason]
         if state == "accepted":
             problems += [
                 f"{unit}: does not exist on this host, so it cannot be notified of a new password"
-                for unit in certificate_credentials.untold(credentials)
+                for unit in certificate_credentials.missing_units(credentials)
             ]
     except Failed as failure:
         module.fail_json(msg=str(failure))

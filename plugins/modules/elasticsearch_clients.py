@@ -63,14 +63,14 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.connections import gone
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.connections import wait_until_closed
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import clients
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: Seconds to wait for connections opened while the hosts were being updated, which may use either password.
-BETWEEN = 30
+SWITCH_GRACE = 30
 
 
 def main() -> None:
@@ -84,13 +84,15 @@ def main() -> None:
         supports_check_mode=True,
     )
     params, now = module.params, time.time()
-    client = elasticsearch.client(params)
+    client = elasticsearch.create_client(params)
     try:
         if not module.check_mode:
-            until(lambda: clients.look(client, params["hosts"], now), min(BETWEEN, params["timeout"]), 1)
+            until(
+                lambda: clients.old_connections(client, params["hosts"], now), min(SWITCH_GRACE, params["timeout"]), 1
+            )
     except Failed as error:
         module.fail_json(msg=str(error))
-    gone(module, lambda: clients.look(client, params["hosts"], params["since"]))
+    wait_until_closed(module, lambda: clients.old_connections(client, params["hosts"], params["since"]))
 
 
 if __name__ == "__main__":

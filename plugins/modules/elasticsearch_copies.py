@@ -163,14 +163,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import withheld
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import (
+    bootstrap,
     catalog,
-    founding,
     health,
-    restoring,
+    restore,
     snapshots,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
@@ -178,7 +178,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: Seconds to wait for the write probe to succeed.
-PATIENCE = 60
+PROBE_TIMEOUT = 60
 
 
 def _probe(client: elasticsearch.Client) -> list[str]:
@@ -186,26 +186,28 @@ def _probe(client: elasticsearch.Client) -> list[str]:
     return health.probe(client, elasticsearch.serving(elasticsearch.views(client)), replicated=False)
 
 
-def make(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
+def take_backup(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
     """Take a snapshot and test-restore it."""
     if module.check_mode:
         return {"changed": True, "repositories": {}}
     # A member may still be restarting after an interrupted run.
-    if problems := until(lambda: _probe(client), PATIENCE, 1):
+    if problems := until(lambda: _probe(client), PROBE_TIMEOUT, 1):
         raise Failed("; ".join(problems))
-    expected = restoring.documents(client, health.INDEX)
+    expected = restore.documents(client, health.INDEX)
     results = snapshots.backup(client, settings, demanded=True)
     for repository, result in results.items():
         if not result["error"]:
-            restoring.prove(client, restic.Copy(repository, result["id"], result["time"]), expected)
-    if errors := restic.complaints({"repositories": results}):
+            restore.verify_snapshot(client, restic.StoredBackup(repository, result["id"], result["time"]), expected)
+    if errors := restic.repository_errors({"repositories": results}):
         raise Failed("; ".join(errors))
     return {"changed": True, "repositories": results}
 
 
-def begin(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
+def take_initial_backup(
+    module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings
+) -> dict[str, Any]:
     """Take the initial snapshot in repositories that have none."""
-    existing = snapshots.all_copies(client, settings, snapshots.identity(client))
+    existing = snapshots.snapshots_by_repository(client, settings, snapshots.cluster_uuid(client))
     settings = replace(settings, repositories=[name for name, entries in existing.items() if not entries])
     if not settings.repositories:
         return {"changed": False, "repositories": {}}
@@ -216,27 +218,27 @@ def begin(module: AnsibleModule, client: elasticsearch.Client, settings: snapsho
             f"elasticsearch: the repositories have snapshots of another cluster, {uuid} (latest: {latest}). If this "
             "cluster replaces it, restore it before applications write"
         )
-    return make(module, client, settings)
+    return take_backup(module, client, settings)
 
 
-def stay_vacant(module: AnsibleModule, _client: elasticsearch.Client, _settings: snapshots.Settings) -> dict[str, Any]:
+def assert_empty(module: AnsibleModule, _client: elasticsearch.Client, _settings: snapshots.Settings) -> dict[str, Any]:
     """Fail if snapshots of a previous cluster exist and the data loss is not confirmed."""
-    if problems := withheld(founding.older(module.params["directories"]), module.params["give_up"]):
+    if problems := unconfirmed(bootstrap.previous_clusters(module.params["directories"]), module.params["give_up"]):
         raise Failed(f"refusing to bootstrap elasticsearch: {'; and '.join(problems)}")
     return {"changed": False}
 
 
 def verify(_module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
     """Check that all members can write to each repository, and that each has a recent snapshot."""
-    existing: dict[str, list[restic.Copy] | str] = dict(
-        snapshots.all_copies(client, settings, snapshots.identity(client))
+    existing: dict[str, list[restic.StoredBackup] | str] = dict(
+        snapshots.snapshots_by_repository(client, settings, snapshots.cluster_uuid(client))
     )
     for name in settings.repositories:
         try:
             elasticsearch.write(client, f"{path('_snapshot', name)}/_verify", "POST")
         except Failed as error:
             existing[name] = str(error)
-    if problems := restic.judge(settings.shared, existing, since=0, now=time.time()):
+    if problems := restic.find_problems(settings.shared, existing, since=0, now=time.time()):
         raise Failed("; ".join(problems))
     return {"changed": False}
 
@@ -253,28 +255,30 @@ def _load(module: AnsibleModule, client: elasticsearch.Client, settings: snapsho
 
 def show(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
     """List the snapshots."""
-    lines = catalog.listing(_load(module, client, settings), snapshots.identity(client), module.params["indices"])
+    lines = catalog.listing(_load(module, client, settings), snapshots.cluster_uuid(client), module.params["indices"])
     return {"changed": False, "snapshots": lines}
 
 
-def restore(module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
+def restore_snapshot(
+    module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings
+) -> dict[str, Any]:
     """Restore what the options select."""
     params = module.params
-    request = restoring.Wish(params["indices"], params["prefix"], params["global_state"])
-    available, cluster = _load(module, client, settings), restoring.inspect(client)
+    request = restore.RestoreRequest(params["indices"], params["prefix"], params["global_state"])
+    available, cluster = _load(module, client, settings), restore.inspect(client)
     snapshot = catalog.choose(
         available, cluster.uuid, target=params["copy"], cluster=params["cluster"], patterns=request.names
     )
-    planned = restoring.plan(request, snapshot, cluster)
+    planned = restore.plan(request, snapshot, cluster)
     skipped = [name for name in planned.left if catalog.is_data(name) and not catalog.matches(name, catalog.TELEMETRY)]
     recovered = (
         snapshot.cluster != cluster.uuid and bool(planned.names) and not (request.names or request.prefix or skipped)
     )
     documents = 0
     if not module.check_mode:
-        documents = restoring.restore(client, snapshot, planned, request.prefix)
+        documents = restore.restore(client, snapshot, planned, request.prefix)
         if recovered:
-            restoring.supersede(client, snapshot)
+            restore.supersede(client, snapshot)
     for note in planned.notes:
         module.warn(f"elasticsearch: {note}")
     return {
@@ -289,14 +293,21 @@ def restore(module: AnsibleModule, client: elasticsearch.Client, settings: snaps
     }
 
 
-ACTS = {"made": make, "begun": begin, "vacant": stay_vacant, "verified": verify, "restored": restore, "listed": show}
+OPERATIONS = {
+    "made": take_backup,
+    "begun": take_initial_backup,
+    "vacant": assert_empty,
+    "verified": verify,
+    "restored": restore_snapshot,
+    "listed": show,
+}
 
 
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **elasticsearch.ACCESS,
-            "state": {"type": "str", "choices": list(ACTS), "required": True},
+            "state": {"type": "str", "choices": list(OPERATIONS), "required": True},
             "repositories": {"type": "list", "elements": "str", "default": []},
             "directories": {"type": "list", "elements": "str", "default": []},
             "give_up": {"type": "list", "elements": "str", "default": []},
@@ -314,7 +325,7 @@ def main() -> None:
     params = module.params
     settings = snapshots.Settings(params["repositories"], params["every"], params["keep"], params["exclude"])
     try:
-        module.exit_json(**ACTS[params["state"]](module, elasticsearch.client(params), settings))
+        module.exit_json(**OPERATIONS[params["state"]](module, elasticsearch.create_client(params), settings))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=f"elasticsearch snapshots: {error}")
 

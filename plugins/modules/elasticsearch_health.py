@@ -64,12 +64,12 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 
-def look(client: elasticsearch.Client, becomes: str, *, check: bool) -> list[str]:
+def find_problems(client: elasticsearch.Client, becomes: str, *, check: bool) -> list[str]:
     """Return all problems of the cluster."""
     problems: list[str] = []
     try:
         views = elasticsearch.views(client)
-        problems = health.judge(views)
+        problems = health.membership_problems(views)
         if serving := elasticsearch.serving(views):
             problems += health.problems(client, serving[0], becomes)
             problems += [] if check else health.probe(client, serving, replicated=not becomes)
@@ -88,8 +88,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     params: dict[str, Any] = module.params
-    client = elasticsearch.client(params)
-    problems = until(lambda: look(client, params["becomes"], check=module.check_mode), params["patience"], 1)
+    client = elasticsearch.create_client(params)
+    problems = until(lambda: find_problems(client, params["becomes"], check=module.check_mode), params["patience"], 1)
     if problems:
         module.fail_json(msg=f"Elasticsearch: {'; '.join(problems)}", problems=problems)
     try:

@@ -75,22 +75,25 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import bootstrap, removal
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import founding, leaving
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def carry_out(client: elasticsearch.Client, params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def apply_state(client: elasticsearch.Client, params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Apply the requested state. Raises Failed."""
     name = params["name"]
     if params["state"] == "leaving":
-        return {"changed": leaving.leave(client, name, list(params["members"]), params["timeout"], check=check)}
+        return {"changed": removal.drain(client, name, list(params["members"]), params["timeout"], check=check)}
     if params["state"] == "absent":
-        return {"changed": not check and leaving.left(client, name), "members": sorted(leaving.members(client).roles)}
-    view = elasticsearch.look(client, name)
+        return {
+            "changed": not check and removal.finish_removal(client, name),
+            "members": sorted(removal.members(client).roles),
+        }
+    view = elasticsearch.get_view(client, name)
     if view.alone and not check:
-        founding.found(params["unit"], params["founders"])
-        founding.joined(client, name, params["timeout"])
+        bootstrap.bootstrap_cluster(params["unit"], params["founders"])
+        bootstrap.wait_for_master(client, name, params["timeout"])
     return {"changed": view.alone}
 
 
@@ -108,7 +111,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        result = carry_out(elasticsearch.client(module.params), module.params, check=module.check_mode)
+        result = apply_state(elasticsearch.create_client(module.params), module.params, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=f"elasticsearch: {error}")
     module.exit_json(**result)

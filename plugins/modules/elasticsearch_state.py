@@ -140,8 +140,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import bootstrap, plan, state
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import founding, plan, state
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: The system user that runs the server.
@@ -157,7 +157,7 @@ def accounts(users: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
     }
 
 
-def share(repositories: dict[str, Any]) -> None:
+def create_directories(repositories: dict[str, Any]) -> None:
     """Create missing repository directories. Raises Failed if the file server does not allow that from this host."""
     for name, body in repositories.items():
         directory = Path(str((body.get("settings") or {}).get("location", "")))
@@ -176,9 +176,9 @@ def share(repositories: dict[str, Any]) -> None:
 def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Apply the declared state. Raises Failed."""
     desired = plan.declared({**{section: given[section] for section in BODIES}, "users": accounts(given["users"])})
-    client = elasticsearch.client(given)
+    client = elasticsearch.create_client(given)
     try:
-        formed = founding.formed(client, 0 if check else given["timeout"])
+        formed = bootstrap.cluster_exists(client, 0 if check else given["timeout"])
     except Failed:
         if not check:
             raise
@@ -186,7 +186,7 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     reset_users: list[str] = []
     if formed:
         if not check:
-            share(given["repositories"])
+            create_directories(given["repositories"])
         member = elasticsearch.serving(elasticsearch.views(client))[0]
         passwords = {user["name"]: user["password"] for user in given["users"] if user["password"] is not None}
         changes, outdated = state.reconcile(
@@ -197,7 +197,7 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
         changes = plan.plan(desired, {})
     steps = [*changes.steps, *(f"set the password of user {name}" for name in reset_users)]
     before, after = (json.dumps(side, indent=1, sort_keys=True) + "\n" for side in (changes.before, changes.after))
-    kept = [plan.told(key) for key in changes.left]
+    kept = [plan.display_name(key) for key in changes.left]
     return {
         "changed": bool(steps) and (formed or check),
         "formed": formed,

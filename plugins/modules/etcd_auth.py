@@ -147,7 +147,7 @@ def main() -> None:
             actual = rules.Actual()
         steps = rules.plan(actual, users)
         if not module.check_mode:
-            rules.carry_out(client, steps, lambda: rules.plan(rules.read(client, access, users), users))
+            rules.apply_steps(client, steps, lambda: rules.plan(rules.read(client, access, users), users))
     except Failed as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=bool(steps), steps=[step.words for step in steps])

@@ -81,7 +81,7 @@ def main() -> None:
     }
     anonymous = Client(params["endpoints"], **files, timeout=3) if params["user"] else None
     reading = rules.read(clients, anonymous)
-    problems = rules.judge(params["members"], reading, quota=params["quota"])
+    problems = rules.find_problems(params["members"], reading, quota=params["quota"])
     versions = {url: response.version for url, response in reading.answers.items() if isinstance(response, Status)}
     if problems:
         module.fail_json(msg="etcd: " + "; ".join(problems), problems=problems, version=versions)

@@ -113,14 +113,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def join(module: AnsibleModule, client: Client, identity: rules.Wish, live: list[Member]) -> None:
+def join(module: AnsibleModule, client: Client, identity: rules.Identity, live: list[Member]) -> None:
     """Add this host to the live cluster and start its member."""
     unreachable = [key for key, response in client.statuses(live).items() if not isinstance(response, Status)]
     rules.check_join(identity, live, unreachable)
-    stale_member = rules.stale(identity, live, unreachable)
+    stale_member = rules.find_stale_member(identity, live, unreachable)
     if stale_member:
         client.remove(stale_member.id)
-    members = live if rules.entered(identity, live) else client.add(identity.peer_url)
+    members = live if rules.is_already_added(identity, live) else client.add(identity.peer_url)
     cluster = rules.initial_cluster(
         identity, [member for member in members if not stale_member or member.id != stale_member.id]
     )
@@ -130,18 +130,18 @@ def join(module: AnsibleModule, client: Client, identity: rules.Wish, live: list
 def start(module: AnsibleModule, state: str, cluster: str) -> None:
     """Start the member for the first time."""
     content = rules.environment(state, cluster, module.params["token"])
-    rules.begin(module.params["unit"], Path(module.params["data_dir"]), content)
+    rules.start_first_time(module.params["unit"], Path(module.params["data_dir"]), content)
 
 
-def enter(module: AnsibleModule, client: Client) -> dict[str, Any]:
+def ensure_member(module: AnsibleModule, client: Client) -> dict[str, Any]:
     """Determine the host's membership state, and bootstrap or join if requested."""
     params = module.params
-    identity = rules.Wish(params["name"], params["peer_url"])
-    live = rules.living(client)
+    identity = rules.Identity(params["name"], params["peer_url"])
+    live = rules.live_members(client)
     data = Path(params["data_dir"])
     queried = not module.check_mode or Path(params["ca"]).exists()
     data_state = {"has_data": (data / "member").exists(), "forming": (data / rules.FIRST_START).exists()}
-    membership = rules.standing(identity, **data_state, live=live)
+    membership = rules.membership_state(identity, **data_state, live=live)
     # A majority of this run's hosts may already have bootstrapped the cluster, with this host as a member.
     actionable_by_state = {
         "present": (rules.JOINABLE, rules.LEARNER) if queried else (rules.UNFORMED,),
@@ -149,7 +149,7 @@ def enter(module: AnsibleModule, client: Client) -> dict[str, Any]:
     }
     actionable = actionable_by_state.get(params["state"], ())
     if params["state"] == "formed" and membership == rules.JOINABLE:
-        rules.check_formed(identity, live or ())
+        rules.check_bootstrapped(identity, live or ())
     if membership in actionable and not module.check_mode:
         if params["state"] == "formed":
             start(module, "new", ",".join(f"{name}={url}" for name, url in sorted(params["members"].items())))
@@ -191,7 +191,7 @@ def main() -> None:
     access = {name: params[name] for name in ("ca", "certificate", "key", "user", "password")}
     client = Client(params["endpoints"], **access)
     try:
-        module.exit_json(**(leave if params["state"] == "absent" else enter)(module, client))
+        module.exit_json(**(leave if params["state"] == "absent" else ensure_member)(module, client))
     except Failed as error:
         module.fail_json(msg=str(error))
 

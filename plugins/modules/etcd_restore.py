@@ -120,8 +120,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import hold, release, restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import hold, release, restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import ACCESS as LOGIN
@@ -137,7 +137,7 @@ class Restore:
         self.given, self.dry = params, module.check_mode
         self.plan = rules.Plan(params["name"], params["members"], params["token"], Path(params["data_dir"]))
         self.settings = restic.load(params["settings"])
-        self.copy = restic.Copy.of(params["copy"])
+        self.copy = restic.StoredBackup.of(params["copy"])
         self.place = self.settings.home / "restore" / self.copy.id
 
     def client(self, user: str | None = None, password: str | None = None) -> Client:
@@ -162,8 +162,10 @@ class Restore:
             return {"leases": 0, "forgotten": []}
         rules.wait(self.client(), self.given["timeout"])
         current = {"user": self.given["user"], "password": self.given["password"]}
-        client = rules.enter([self.client(**rules.access(self.place / LOGIN)), self.client(**current)])
-        return rules.settle(client, **current, forget=self.given["forget"])
+        client = rules.first_authenticated(
+            [self.client(**rules.read_credentials(self.place / LOGIN)), self.client(**current)]
+        )
+        return rules.clear_stale_state(client, **current, forget=self.given["forget"])
 
     def opened(self) -> dict[str, Any]:
         if not self.dry:
@@ -193,7 +195,7 @@ def main() -> None:
     )
     try:
         restore = Restore(module)
-        with restoring("etcd"):
+        with restore_lock("etcd"):
             module.exit_json(changed=True, **getattr(restore, module.params["state"])())
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=str(error))

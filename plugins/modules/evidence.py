@@ -171,7 +171,7 @@ def main() -> None:
         if params["state"] == "read":
             module.exit_json(changed=False, chains=witness.read())
         if not module.check_mode:
-            witness.keep(params["chain"], params["sequence"], params["hash"])
+            witness.record_head(params["chain"], params["sequence"], params["hash"])
     except OSError as error:
         if params["state"] == "read":
             module.fail_json(msg=f"{witness.ROOT}: {error}")

@@ -57,10 +57,10 @@ steps:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    AbsentError,
     Client,
     FailedError,
     UnavailableError,
+    UnreachableError,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._grafana import teams
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
@@ -77,12 +77,12 @@ def main() -> None:
     )
     params = module.params
     try:
-        teams.judge(params["teams"])
+        teams.validate_teams(params["teams"])
         client = Client([params["url"]], username=params["user"], password=params["password"], ca_path=params["ca"])
         steps = teams.reconcile(client, params["teams"], check=module.check_mode)
     except ValueError as error:
         module.fail_json(msg=str(error))
-    except (AbsentError, FailedError, UnavailableError) as error:
+    except (UnreachableError, FailedError, UnavailableError) as error:
         if not (module.check_mode and getattr(error, "absent", False)):
             module.fail_json(msg=f"Failed to reconcile the Grafana teams: {error}")
         steps = ["create all teams once Grafana is running"]

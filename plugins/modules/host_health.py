@@ -149,19 +149,19 @@ def main() -> None:
         if params["units"]:
             states = run(["systemctl", "is-active", "--", *params["units"]], check=False).out
             failed = run(["systemctl", "list-units", "--failed", "--plain", "--no-legend"]).out
-            problems += checks.judge_units(params["units"], states, failed, any_unit=params["failed_units"])
+            problems += checks.evaluate_units(params["units"], states, failed, any_unit=params["failed_units"])
     except Failed as error:
         problems.append(str(error))
-    problems += checks.judge_settings(params["settings"], checks.read_setting)
+    problems += checks.evaluate_settings(params["settings"], checks.read_setting)
     for entry in params["checks"]:
         check = checks.Check(tuple(entry["argv"]), entry["expect"], entry["says"])
-        problems += filter(None, [checks.judge_check(check, checks.attempt(check))])
+        problems += filter(None, [checks.evaluate_check(check, checks.run_check(check))])
     for path in sorted(Path(params["certificates"]).glob("*/*.crt")) if params["certificates"] else []:
         if path.name != "ca.crt":
             dates = run(["openssl", "x509", "-in", str(path), "-noout", "-dates"], check=False)
-            problems += filter(None, [checks.judge_certificate(str(path), dates, time.time())])
+            problems += filter(None, [checks.evaluate_certificate(str(path), dates, time.time())])
     for entry in params["urls"]:
-        reason = member.ask(member.Ready(entry["url"], entry["ca"], entry["certificate"], entry["key"]))
+        reason = member.probe(member.Ready(entry["url"], entry["ca"], entry["certificate"], entry["key"]))
         problems += [f"{entry['says']} ({reason})"] if reason else []
     if problems:
         module.fail_json(msg="; ".join(problems), problems=problems)

@@ -93,13 +93,13 @@ def main() -> None:
     if payload is None:
         module.fail_json(msg="this module must be called through its action plugin")
     try:
-        architecture = elf.of_machine(platform.machine())
-        missing = images.lacking(images.wanted(payload["wanted"], architecture), images.found())
-        images.insist(missing, architecture, pull=module.params["pull"])
+        architecture = elf.host_architecture(platform.machine())
+        missing = images.find_missing(images.from_payload(payload["wanted"], architecture), images.list_installed())
+        images.require_available(missing, architecture, pull=module.params["pull"])
         to_upload = [image.sha256 for image in missing if image.sha256 and not image.url]
         to_upload = [digest for digest in to_upload if digest not in payload["files"]]
         if missing and not module.check_mode and not to_upload:
-            images.bring(missing, payload["files"])
+            images.install(missing, payload["files"])
     except (Failed, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=bool(missing), ask=to_upload, missing=[image.reference for image in missing])

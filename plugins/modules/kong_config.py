@@ -118,77 +118,81 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, Client, FailedError
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
+    Client,
+    FailedError,
+    UnreachableError,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kong import api, led, loaded, stored
+from ansible_collections.holdfast.platform.plugins.module_utils._kong import api, dbless, hybrid, planner
 
 
-def declared(given: dict[str, Any]) -> bytes:
+def desired_config(given: dict[str, Any]) -> bytes:
     """Return the desired configuration of this member."""
     text = Path(given["path"]).read_bytes()
-    return led.marked(text) if given["role"] == "control_plane" else text
+    return hybrid.add_marker(text) if given["role"] == "control_plane" else text
 
 
-def told(client: Client, text: bytes) -> list[str]:
+def data_plane_problems(client: Client, text: bytes) -> list[str]:
     """Return why a data plane does not have the declared configuration."""
     try:
-        return [reason] if (reason := led.lacks(client, text)) else []
-    except (AbsentError, FailedError) as error:
+        return [reason] if (reason := hybrid.sync_problem(client, text)) else []
+    except (UnreachableError, FailedError) as error:
         return [str(error)]
 
 
-def judge(client: Client, text: bytes, role: str, *, database: bool) -> list[str]:
+def verify(client: Client, text: bytes, role: str, *, database: bool) -> list[str]:
     """Verify the configuration and the upstreams, and return the problems."""
     mismatch = "Kong's running configuration differs from the declared one"
     try:
         if role == "data_plane":
-            if reasons := told(client, text):
+            if reasons := data_plane_problems(client, text):
                 return reasons
         elif database:
-            if steps := stored.plan(json.loads(text), api.held(client)).steps:
+            if steps := planner.plan(json.loads(text), api.fetch_entities(client)).steps:
                 return [f"{mismatch}: {', '.join(dict.fromkeys(step.name for step in steps))}"]
-        elif loaded.read(client) != loaded.sum_of(text):
+        elif dbless.loaded_hash(client) != dbless.config_hash(text):
             return [mismatch]
         # A control plane runs no health checks, so it does not know the state of the targets.
         return (
-            [f"no healthy target for upstream {name}" for name in loaded.unserved(client, text)]
+            [f"no healthy target for upstream {name}" for name in dbless.unhealthy_upstreams(client, text)]
             if role != "control_plane"
             else []
         )
-    except (AbsentError, FailedError) as error:
+    except (UnreachableError, FailedError) as error:
         return [str(error)]
 
 
-def present(client: Client, given: dict[str, Any], *, check: bool) -> bool:
+def load_dbless(client: Client, given: dict[str, Any], *, check: bool) -> bool:
     """Load the file into a DB-less Kong, and return whether the configuration changed. Raises Failed."""
     if check and given["changes"]:
         return True
     text = Path(given["path"]).read_bytes()
     try:
         # A reload returns before new listeners are open, and a former data plane had none.
-        if loaded.read(client, 0 if check else given["timeout"]) == loaded.sum_of(text):
+        if dbless.loaded_hash(client, 0 if check else given["timeout"]) == dbless.config_hash(text):
             return False
-    except AbsentError as error:
+    except UnreachableError as error:
         if check:  # Kong is down, and reads the file when it starts
             return False
         raise Failed(str(error)) from error
     except FailedError as error:
         raise Failed(str(error)) from error
     if not check:
-        loaded.load(client, text, given["timeout"])
+        dbless.load(client, text, given["timeout"])
     return True
 
 
-def entities(module: AnsibleModule, client: Client) -> None:
+def sync_database(module: AnsibleModule, client: Client) -> None:
     """Sync a database-backed Kong to the file, and exit the module. Raises Failed."""
-    params, plan = module.params, stored.Plan([], [], {})
+    params, plan = module.params, planner.Plan([], [], {})
     if not module.check_mode:
-        plan = api.bring(client, declared(params), params["timeout"])
+        plan = api.sync(client, desired_config(params), params["timeout"])
     elif not params["changes"]:
         try:
-            plan = stored.plan(json.loads(declared(params)), api.held(client))
-        except AbsentError:  # Kong is down, so assume that its database is unchanged
+            plan = planner.plan(json.loads(desired_config(params)), api.fetch_entities(client))
+        except UnreachableError:  # Kong is down, so assume that its database is unchanged
             pass
         except FailedError as error:
             raise Failed(str(error)) from error
@@ -197,7 +201,7 @@ def entities(module: AnsibleModule, client: Client) -> None:
     if plan.kept:
         module.warn(f"kong: no longer declared, but kept because undeclared entities need them: {', '.join(plan.kept)}")
     changed = bool(plan.steps) or (module.check_mode and params["changes"])
-    module.exit_json(changed=changed, steps=stored.told(plan.steps), others=plan.others, kept=plan.kept)
+    module.exit_json(changed=changed, steps=planner.describe_steps(plan.steps), others=plan.others, kept=plan.kept)
 
 
 def main() -> None:
@@ -221,7 +225,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    client_class = api.Steady if params["database"] else Client
+    client_class = api.KeepAliveClient if params["database"] else Client
     client = client_class(
         [params["url"]], ca_path=params["ca"], client_cert=params["certificate"], client_key=params["key"]
     )
@@ -229,13 +233,13 @@ def main() -> None:
     try:
         if params["state"] == "present" and role != "data_plane":
             if params["database"]:
-                entities(module, client)
-            module.exit_json(changed=present(client, params, check=module.check_mode))
+                sync_database(module, client)
+            module.exit_json(changed=load_dbless(client, params, check=module.check_mode))
         if params["state"] == "verified":
-            text = declared(params)
-            problems = until(lambda: judge(client, text, role, database=params["database"]), params["timeout"], 1)
+            text = desired_config(params)
+            problems = until(lambda: verify(client, text, role, database=params["database"]), params["timeout"], 1)
         elif not module.check_mode:
-            problems = until(lambda: told(client, declared(params)), params["timeout"], 1)
+            problems = until(lambda: data_plane_problems(client, desired_config(params)), params["timeout"], 1)
     except (Failed, OSError) as error:
         module.fail_json(msg=f"kong: {error}")
     if problems:

@@ -71,16 +71,16 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.diff import mask
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import migrations
 
 
-def ask(config: str, command: str) -> Done:
+def run_migrations_command(config: str, command: str) -> CommandResult:
     """Run `kong migrations`. Raises Failed."""
     return run(["kong", "migrations", command, "-c", config])
 
 
-def fill(config: str, declared: Path) -> None:
+def import_config(config: str, declared: Path) -> None:
     """Import a configuration into an empty database. Raises Failed, with credentials masked."""
     with tempfile.TemporaryDirectory() as prefix:  # in its default prefix, Kong would use the running settings
         try:
@@ -89,19 +89,19 @@ def fill(config: str, declared: Path) -> None:
             raise Failed(mask(str(error), [declared.read_bytes()])) from None
 
 
-def bring(params: dict[str, Any], *, finish: bool) -> tuple[list[str], migrations.Schema]:
+def migrate(params: dict[str, Any], *, finish: bool) -> tuple[list[str], migrations.Schema]:
     """Run the required migrations and the initial import. Raises Failed."""
     declared = Path(params["declared"] or "/nowhere")
     import_marker = declared.with_name("empty")  # exists until the import completes, even if this run is killed
 
-    def run_step(command: str) -> Done:
+    def run_step(command: str) -> CommandResult:
         if command == "bootstrap" and params["declared"]:
             import_marker.touch()
-        return ask(params["config"], command)
+        return run_migrations_command(params["config"], command)
 
-    steps, schema = migrations.bring(run_step, finish=finish, seconds=params["timeout"])
+    steps, schema = migrations.migrate(run_step, finish=finish, seconds=params["timeout"])
     if import_marker.exists():
-        fill(params["config"], declared)
+        import_config(params["config"], declared)
         import_marker.unlink()
         steps.append("import")
     return steps, schema
@@ -123,10 +123,10 @@ def main() -> None:
         if module.check_mode:
             schema = migrations.Schema(empty=False)
             if shutil.which("kong") and Path(params["config"]).exists():
-                schema = migrations.read(ask(params["config"], "status").out)
-            steps = [step] if (step := migrations.step(schema, finish=finish)) else []
+                schema = migrations.parse_status(run_migrations_command(params["config"], "status").out)
+            steps = [step] if (step := migrations.next_command(schema, finish=finish)) else []
         else:
-            steps, schema = bring(params, finish=finish)
+            steps, schema = migrate(params, finish=finish)
     except Failed as error:
         module.fail_json(msg=f"kong: {error}")
     module.exit_json(changed=bool(steps), steps=steps, pending=schema.pending)

@@ -78,7 +78,7 @@ workloads:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import authorities, serving, trust
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import ca_rotation, serving, trust
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     ARGUMENTS,
     Client,
@@ -86,11 +86,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 )
 
 
-def published(module: AnsibleModule, trusted: str) -> None:
+def publish_ca_bundle(module: AnsibleModule, trusted: str) -> None:
     """Publish this control plane node's CA bundle to pods, and exit the module."""
     params, check = module.params, module.check_mode
     client = Client(read_kubeconfig(params["kubeconfig"]))
-    workloads, unmanaged = authorities.publish(client, trusted, params["timeout"], check=check)
+    workloads, unmanaged = ca_rotation.publish(client, trusted, params["timeout"], check=check)
     if unmanaged:
         module.warn(
             f"these pods are not restarted automatically: {', '.join(unmanaged)}. If they read the CA bundle only "
@@ -118,14 +118,14 @@ def main() -> None:
     try:
         trusted = trust.CA.read_text(encoding="utf-8")
         if state == "published":
-            published(module, trusted)
+            publish_ca_bundle(module, trusted)
         elif module.check_mode:
             module.exit_json(changed=False)
         elif state == "served":
             client = Client(read_kubeconfig(params["kubeconfig"]))
-            serving.insist(client, trust.signer(trusted), params["nodes"], params["timeout"])
+            serving.require_certificates(client, trust.signing_ca(trusted), params["nodes"], params["timeout"])
         else:
-            problems = authorities.judged(
+            problems = ca_rotation.trust_problems(
                 params["authorities"], params["address"], params["port"], params["timeout"], trusted=state == "accepted"
             )
     except (Failed, OSError) as failure:

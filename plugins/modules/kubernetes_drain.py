@@ -108,7 +108,7 @@ def main() -> None:
         nodes = [Node(client, name, params["kubeconfig"]) for name in params["nodes"]]
         if params["state"] == "released":
             why = params["why"] if params["match_why"] else ""
-            released = [node.name for node in nodes if node.release(params["timeout"], check=check, why=why)]
+            released = [node.name for node in nodes if node.uncordon(params["timeout"], check=check, why=why)]
             module.exit_json(changed=bool(released), nodes=released)
         if params["state"] == "absent":
             deleted = [node.name for node in nodes if node.delete(check=check)]
@@ -117,7 +117,7 @@ def main() -> None:
             nodes = [node for node in nodes if node.exists()]
         # Cordon all nodes first, so that evicted pods are not scheduled on the next node to be drained.
         cordoned = [node.cordon(params["why"], check=check) for node in nodes]
-        pods = {node.name: node.empty(params["timeout"], check=check) for node in nodes}
+        pods = {node.name: node.drain(params["timeout"], check=check) for node in nodes}
     except Failed as failure:
         module.fail_json(msg=str(failure))
     module.exit_json(changed=any(cordoned) or any(pods.values()), pods=pods)

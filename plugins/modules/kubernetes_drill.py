@@ -69,8 +69,8 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import drill
 
@@ -85,9 +85,9 @@ def main() -> None:
     )
     params = module.params
     try:
-        settings, backup = restic.load(params["settings"]), restic.Copy.of(params["copy"])
+        settings, backup = restic.load(params["settings"]), restic.StoredBackup.of(params["copy"])
         directory = settings.home / "drill" / backup.id
-        with restoring("kubernetes"):
+        with restore_lock("kubernetes"):
             try:
                 started_at = time.monotonic()
                 restic.fetch(settings, backup, directory)

@@ -91,10 +91,10 @@ def main() -> None:
                 rules.await_reload(params["server"], Path(params["kubeconfig"]), params["timeout"])
         else:
             etcd = Etcd(params["endpoints"], **{name: params[name] for name in ("ca", "certificate", "key")})
-            counts = rules.count(rules.stored(etcd))
-            changed = bool(set(counts) - {rules.first()})
+            counts = rules.count_by_key(rules.stored_secrets(etcd))
+            changed = bool(set(counts) - {rules.write_key_name()})
             if changed and not module.check_mode:
-                counts = rules.renew(Client(read_kubeconfig(params["kubeconfig"])), etcd)
+                counts = rules.reencrypt(Client(read_kubeconfig(params["kubeconfig"])), etcd)
             result = {"changed": changed, "encrypted": dict(counts)}
     except (Failed, OSError) as error:
         module.fail_json(msg=str(error))

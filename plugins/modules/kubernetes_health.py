@@ -87,8 +87,8 @@ def main() -> None:
     params = module.params
     try:
         client = Client(read_kubeconfig(params["kubeconfig"]))
-        results = rules.read(client, params["nodes"], params["servers"], params["dns"], metrics=params["metrics"])
-        problems = rules.judge(params["nodes"], results, metrics=params["metrics"])
+        results = rules.collect(client, params["nodes"], params["servers"], params["dns"], metrics=params["metrics"])
+        problems = rules.find_problems(params["nodes"], results, metrics=params["metrics"])
     except Failed as failure:
         problems = [str(failure)]
     if problems:

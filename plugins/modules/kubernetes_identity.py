@@ -70,9 +70,9 @@ def main() -> None:
     identities, version = {}, ""
     try:
         if not module.check_mode:
-            cluster = kubernetes_kubeadm.uploaded(Client(read_kubeconfig(module.params["kubeconfig"])))
+            cluster = kubernetes_kubeadm.uploaded_config(Client(read_kubeconfig(module.params["kubeconfig"])))
             version, kubeadm = kubernetes_kubeadm.version_of(cluster), kubernetes_kubeadm.Kubeadm(cluster)
-            identities = {name: kubeadm.identity(name) for name in module.params["nodes"]}
+            identities = {name: kubeadm.issue_node_credentials(name) for name in module.params["nodes"]}
     except Failed as failure:
         module.fail_json(str(failure))
     module.exit_json(changed=True, identities=identities, version=version)

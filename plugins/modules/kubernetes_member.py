@@ -144,9 +144,9 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    alone,
     guard,
     guard_options,
+    host_lock,
     refusals,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
@@ -162,45 +162,46 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
     trust,
 )
 
-NEEDED = ["address", "config", "server", "servers"]
+REQUIRED = ["address", "config", "server", "servers"]
 
 
-def units(params: dict[str, Any], *, check: bool) -> list[str]:
+def ensure_units(params: dict[str, Any], *, check: bool) -> list[str]:
     """Enable and start the units, apply pending effects, and return the steps."""
     if any(effect != "none" for effect in params["effects"].values()) and not check:
         run(["systemctl", "daemon-reload"])
     steps = cluster_member.plan(cluster_member.read_units(params["units"]), params["effects"])
     if not check:
         for step in steps:
-            cluster_member.carry_out(step, params["timeout"])
+            cluster_member.apply_step(step, params["timeout"])
         engine.carried_out(params["bundles"], params["effects"])
     return [f"{step.verb} {step.unit}" for step in steps]
 
 
-def act(module: AnsibleModule) -> dict[str, Any]:
+def apply_state(module: AnsibleModule) -> dict[str, Any]:
     """Apply the requested state and return the module result."""
     params, check = module.params, module.check_mode
-    host = kubernetes_kubeadm.look()
+    host = kubernetes_kubeadm.read_host_state()
     if params["state"] == "absent":
         has_state = host.joined or bool(host.begun)
         return {
             "standing": kubernetes_kubeadm.MEMBER,
             "steps": [],
-            "changed": has_state if check else kubernetes_kubeadm.leave(),
+            "changed": has_state if check else kubernetes_kubeadm.reset(),
         }
-    alone.check_held([static.KUBELET])
+    host_lock.check_held([static.KUBELET])
     ca = Path(params["ca"])
-    membership = kubernetes_kubeadm.standing(
-        host, live=host.joined or not all(kubernetes_kubeadm.unready(server, ca) for server in params["servers"])
+    membership = kubernetes_kubeadm.membership_state(
+        host,
+        live=host.joined or not all(kubernetes_kubeadm.api_unready_reason(server, ca) for server in params["servers"]),
     )
     result: dict[str, Any] = {"standing": membership, "asked": not check or ca.exists(), "steps": [], "changed": False}
     if params["state"] == "present":
         if membership != kubernetes_kubeadm.MEMBER:
             return result
         if not params["control_plane"]:
-            steps = trust.keep_kubelet(ca.read_text(encoding="utf-8"), params["timeout"], check=check)
+            steps = trust.reconcile_kubelet(ca.read_text(encoding="utf-8"), params["timeout"], check=check)
             return {**result, "steps": steps, "changed": bool(steps)}
-        spec = member.Wish(
+        spec = member.NodeSpec(
             params["name"],
             params["address"],
             params["timeout"],
@@ -208,33 +209,33 @@ def act(module: AnsibleModule) -> dict[str, Any]:
             tuple(params["api_names"]),
         )
         adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
-        kubeadm = kubernetes_kubeadm.Kubeadm(params["config"], etcd=static.tag(static.present()["etcd"]))
-        outcome = member.keep(spec, kubeadm, adapter, lock, check=check)
+        kubeadm = kubernetes_kubeadm.Kubeadm(params["config"], etcd=static.tag(static.current_manifests()["etcd"]))
+        outcome = member.reconcile(spec, kubeadm, adapter, lock, check=check)
         if outcome.halted:
             module.warn(f"{params['name']}: {outcome.halted}")
         if check and any(step.startswith(("replace", "renew")) for step in outcome.steps):
-            guard_options.foresee(module, params["guard"])
-        steps = [*outcome.steps, *units(params, check=check)]
-        return {**result, "steps": steps, "changed": bool(steps), "diff": member.shown(outcome)}
+            guard_options.warn_if_refused(module, params["guard"])
+        steps = [*outcome.steps, *ensure_units(params, check=check)]
+        return {**result, "steps": steps, "changed": bool(steps), "diff": member.ansible_diff(outcome)}
     if membership == kubernetes_kubeadm.MEMBER:
         return result
     if not check:
         kubeadm = kubernetes_kubeadm.Kubeadm(params["config"])
         if params["state"] == "founded":
-            if membership not in (kubernetes_kubeadm.UNFORMED, kubernetes_kubeadm.FOUNDING):
+            if membership not in (kubernetes_kubeadm.UNFORMED, kubernetes_kubeadm.BOOTSTRAPPING):
                 raise Failed(f"{params['name']} cannot bootstrap a cluster: one already exists; rerun to join it")
-            kubeadm.found()
+            kubeadm.bootstrap()
         elif params["control_plane"]:
-            spec = member.Wish(params["name"], params["address"], params["timeout"])
+            spec = member.NodeSpec(params["name"], params["address"], params["timeout"])
             etcd = guard_options.etcd(params["guard"])
             member.join(spec, kubeadm, etcd, params["server"])
-            guard.settle(guard_options.adapter(params["guard"]), params["name"], None, params["timeout"])
+            guard.wait_for_sync(guard_options.adapter(params["guard"]), params["name"], None, params["timeout"])
         else:
-            kubernetes_kubeadm.clear()
+            kubernetes_kubeadm.clear_pod_network()
             member.check_version(kubeadm.version, params["cluster_version"])
             kubeadm.join(params["identity"] or {"token": params["token"]}, params["server"], ca)
-        member.registered(params["name"], params["timeout"])
-        units(params, check=False)
+        member.wait_until_registered(params["name"], params["timeout"])
+        ensure_units(params, check=False)
     return {**result, "steps": [params["state"]], "changed": True}
 
 
@@ -271,7 +272,7 @@ def main() -> None:
     )
     started_at = time.monotonic()
     try:
-        result = act(module)
+        result = apply_state(module)
     except guard.Refused as refusal:
         refusals.fail(module, "kubernetes", refusal)
     except (Failed, OSError, engine.Refused) as error:

@@ -114,17 +114,17 @@ def main() -> None:
     for name, spec in desired.items():
         try:
             before, after = nodes.reconcile(client, name, spec, check=check)
-        except nodes.Absent:
+        except nodes.NodeNotFoundError:
             absent.append(name)
         except Failed as failure:
             problems.append(str(failure))
         else:
             if before != after:
                 changed[name] = (before, after)
-    approval = serving.Settled([], {}, serving.Look())
+    approval = serving.ApprovalResult([], {}, serving.ProbeResults())
     try:
         if params["identities"]:
-            approval = _certificates(module, client)
+            approval = _approve_certificates(module, client)
     except Failed as failure:
         problems.append(str(failure))
     result = {
@@ -133,25 +133,25 @@ def main() -> None:
         "absent": sorted(absent),
         "approved": approval.approved,
         "undecided": approval.left,
-        "diff": [applyset.told(name, *sides) for name, sides in changed.items()],
+        "diff": [applyset.ansible_diff(name, *sides) for name, sides in changed.items()],
     }
     if problems:
         module.fail_json("; ".join(problems), **result)
     module.exit_json(**result)
 
 
-def _certificates(module: AnsibleModule, client: Client) -> serving.Settled:
+def _approve_certificates(module: AnsibleModule, client: Client) -> serving.ApprovalResult:
     """Approve CSRs, wait for the certificates, and warn about remaining problems. Raises Failed."""
     params: dict[str, Any] = module.params
 
-    def probe() -> serving.Look:
+    def probe() -> serving.ProbeResults:
         declared_nodes = [
             node for node in client.items("/api/v1/nodes") if node["metadata"]["name"] in params["identities"]
         ]
-        return serving.look(declared_nodes, client.access.ca)
+        return serving.probe_kubelets(declared_nodes, client.access.ca)
 
-    approval = serving.settle(
-        serving.by_client(client), probe, params["identities"], params["wait"], check=module.check_mode
+    approval = serving.approve_and_wait(
+        serving.client_requester(client), probe, params["identities"], params["wait"], check=module.check_mode
     )
     for request, reason in approval.left.items():
         module.warn(f"CSR {request} for a serving certificate stays pending: {reason}")

@@ -141,9 +141,12 @@ def main() -> None:
     try:
         if module.check_mode and not Path(params["kubeconfig"]).is_file():
             outcome = Outcome(created=[str(applyset.key(manifest)) for manifest in applyset.parse(params["objects"])])
-            module.exit_json(msg=_told(outcome, []), **_result(outcome), waiting=[], **invocation)
+            module.exit_json(msg=_drift_summary(outcome, []), **_result(outcome), waiting=[], **invocation)
         client = Client(read_kubeconfig(params["kubeconfig"]))
-        apply, objects = Apply(client, params["name"], params["namespace"]), filled(client, params["objects"])
+        apply, objects = (
+            Apply(client, params["name"], params["namespace"]),
+            substitute_version(client, params["objects"]),
+        )
         outcome = apply.run(objects, check=module.check_mode, give_up=params["give_up"])
         for reason in outcome.kept:
             module.warn(reason)
@@ -153,7 +156,7 @@ def main() -> None:
                 manifest for manifest in applyset.parse(objects) if str(applyset.key(manifest)) not in changing
             ]
             waiting = apply.wait(unchanged, 0)
-            module.exit_json(msg=_told(outcome, waiting), **_result(outcome), waiting=waiting, **invocation)
+            module.exit_json(msg=_drift_summary(outcome, waiting), **_result(outcome), waiting=waiting, **invocation)
         if params["wait"]:
             reasons = apply.wait(objects, params["wait"])
             if reasons:
@@ -164,7 +167,7 @@ def main() -> None:
     module.exit_json(**_result(outcome), **invocation)
 
 
-def filled(client: Client, objects: list[dict[str, object]]) -> list[dict[str, object]]:
+def substitute_version(client: Client, objects: list[dict[str, object]]) -> list[dict[str, object]]:
     """Substitute the cluster version into the objects. Raises Failed if it is needed but unknown."""
     text = json.dumps(objects)
     if _VERSION not in text:
@@ -176,7 +179,7 @@ def filled(client: Client, objects: list[dict[str, object]]) -> list[dict[str, o
     return substituted
 
 
-def _told(outcome: Outcome, waiting: list[str]) -> str:
+def _drift_summary(outcome: Outcome, waiting: list[str]) -> str:
     """Summarize the drift from the declared state; empty if there is none."""
     parts = {
         "would be created": outcome.created,
@@ -204,7 +207,7 @@ def _result(outcome: Outcome) -> dict[str, object]:
             )
             for key in keys
         ],
-        "diff": [applyset.told(*entry) for entry in outcome.diff],
+        "diff": [applyset.ansible_diff(*entry) for entry in outcome.diff],
     }
 
 

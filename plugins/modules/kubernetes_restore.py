@@ -97,8 +97,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as etcd_restore
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
@@ -120,14 +120,16 @@ class Restore:
     def __init__(self, module: AnsibleModule) -> None:
         params = module.params
         self.given, self.dry = params, module.check_mode
-        host = kubernetes_kubeadm.look()
+        host = kubernetes_kubeadm.read_host_state()
         self.lost = bool(params["config"]) and (not host.joined or bool(host.begun))
-        data = kubernetes_kubeadm.data() or (self.lost and kubernetes_kubeadm.declared_data(params["config"]))
+        data = kubernetes_kubeadm.etcd_data_dir() or (
+            self.lost and kubernetes_kubeadm.configured_data_dir(params["config"])
+        )
         if not data:
             raise Failed("nothing was changed: this host has no etcd member; deploy the site first")
         self.plan = etcd_restore.Plan(params["name"], params["members"], params["token"], Path(data))
         self.settings = restic.load(params["settings"])
-        self.copy = restic.Copy.of(params["copy"])
+        self.copy = restic.StoredBackup.of(params["copy"])
         self.place = self.settings.home / "restore" / self.copy.id
 
     def prepared(self) -> dict[str, Any]:
@@ -135,8 +137,12 @@ class Restore:
         keys = self.place / kube_restore.ENCRYPTION.name
         if not self.dry:
             if self.lost:
-                kube_restore.lay_out(kubernetes_kubeadm.Kubeadm(self.given["config"]), self.given["members"])
-            etcd_restore.prepare(self.plan, self.place / SNAPSHOT, "root", lambda: kube_restore.hindrances(keys))
+                kube_restore.prepare_control_plane(
+                    kubernetes_kubeadm.Kubeadm(self.given["config"]), self.given["members"]
+                )
+            etcd_restore.prepare(
+                self.plan, self.place / SNAPSHOT, "root", lambda: kube_restore.preflight_problems(keys)
+            )
         return {"figures": manifest["figures"]}
 
     def closed(self) -> dict[str, Any]:
@@ -149,7 +155,7 @@ class Restore:
             return {"aside": str(self.plan.aside), "older_keys": False}
         static.stop(["etcd"], self.given["timeout"], kill=True)
         kube_restore.swap(self.plan)
-        older = kube_restore.take_keys(self.place / kube_restore.ENCRYPTION.name)
+        older = kube_restore.import_backup_keys(self.place / kube_restore.ENCRYPTION.name)
         static.restart("etcd")
         return {"aside": str(self.plan.aside), "older_keys": older}
 
@@ -157,10 +163,10 @@ class Restore:
         if not self.dry:
             files = {name: self.given[name] for name in ("ca", "certificate", "key")}
             etcd_restore.wait(Client(self.given["endpoints"], **files), self.given["timeout"])
-            kube_restore.serve(self.given["server"], self.given["timeout"])
+            kube_restore.start_api_server(self.given["server"], self.given["timeout"])
             if self.lost:
                 kubeadm = kubernetes_kubeadm.Kubeadm(self.given["config"])
-                kube_restore.take_part(kubeadm, self.given["name"], self.given["timeout"])
+                kube_restore.finalize_control_plane(kubeadm, self.given["name"], self.given["timeout"])
         return {}
 
 
@@ -182,7 +188,7 @@ def main() -> None:
     )
     try:
         restore = Restore(module)
-        with restoring("kubernetes"):
+        with restore_lock("kubernetes"):
             module.exit_json(changed=True, **getattr(restore, module.params["state"])())
     except (Failed, OSError, restic.BackupError) as error:
         module.fail_json(msg=str(error))

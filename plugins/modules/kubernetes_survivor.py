@@ -55,7 +55,7 @@ revision:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore
@@ -76,10 +76,10 @@ def main() -> None:
     own = Client(params["endpoints"], **files)
     try:
         peers = {name: Client([url], **files) for name, url in params["peers"].items()}
-        with restoring("kubernetes"):
-            restore.check_lost(own, peers)
+        with restore_lock("kubernetes"):
+            restore.check_sole_survivor(own, peers)
             if not module.check_mode:
-                restore.go_on_alone(own, params["server"], params["timeout"])
+                restore.force_new_cluster(own, params["server"], params["timeout"])
         module.exit_json(changed=True, revision=0 if module.check_mode else own.status().revision)
     except (Failed, OSError) as failure:
         module.fail_json(msg=str(failure))

@@ -58,13 +58,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 )
 
 #: Token lifetime in minutes.
-LIFE = 15
+LIFETIME_MINUTES = 15
 
 
-def mint(client: Client, now: datetime) -> str:
+def create_token(client: Client, now: datetime) -> str:
     """Create a short-lived bootstrap token and return it."""
     token_id, secret = kubeadm.bootstrap_token()
-    expires = (now + timedelta(minutes=LIFE)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    expires = (now + timedelta(minutes=LIFETIME_MINUTES)).strftime("%Y-%m-%dT%H:%M:%SZ")
     client.request("POST", "/api/v1/namespaces/kube-system/secrets", kubeadm.token_secret(token_id, secret, expires))
     return f"{token_id}.{secret}"
 
@@ -81,7 +81,7 @@ def main() -> None:
         if not module.check_mode:
             client = Client(read_kubeconfig(module.params["kubeconfig"]))
             version = kubeadm.cluster_version(client)
-            token = mint(client, datetime.now(timezone.utc))
+            token = create_token(client, datetime.now(timezone.utc))
     except Failed as failure:
         module.fail_json(str(failure))
     module.exit_json(changed=True, token=token, version=version)

@@ -81,13 +81,13 @@ def main() -> None:
     )
     params, check = module.params, module.check_mode
     try:
-        old = [tokens.identity(key) for key in params["old"]]
+        old = [tokens.key_id(key) for key in params["old"]]
         if params["state"] == "reissued":
             client = Client(read_kubeconfig(params["kubeconfig"]))
             secrets = tokens.reissue(client, old, params["timeout"], check=check)
             module.exit_json(changed=bool(secrets), secrets=secrets)
         if params["state"] == "asked":
-            module.exit_json(changed=tokens.ask(old, check=check))
+            module.exit_json(changed=tokens.refresh(old, check=check))
         if not check:
             tokens.wait(old, params["timeout"])
     except (Failed, OSError) as failure:

@@ -110,64 +110,71 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 )
 
 
-def judged(module: AnsibleModule) -> dict[str, Any]:
+def check_upgrade(module: AnsibleModule) -> dict[str, Any]:
     """Report what needs an upgrade, or fail with the reasons that block it."""
     target = module.params["version"]
-    versions = upgrade.look(member.api(), module.params["servers"])
-    reasons = version.judge(target, versions)
+    versions = upgrade.read_versions(member.admin_client(), module.params["servers"])
+    reasons = version.upgrade_blockers(target, versions)
     if reasons:
         module.fail_json(msg=f"Kubernetes cannot be upgraded to {target}: {'; '.join(reasons)}", reasons=reasons)
-    removed_apis = version.gone(versions, target)
+    removed_apis = version.apis_removed_by(versions, target)
     if removed_apis:
         module.warn(f"clients have used APIs that Kubernetes {target} no longer serves: {', '.join(removed_apis)}")
     return {
         "changed": False,
-        "due": bool(versions.servers_due(target) or versions.nodes_due(target) or versions.cluster != target),
-        "control_planes": versions.servers_due(target),
-        "nodes": versions.nodes_due(target),
+        "due": bool(versions.outdated_servers(target) or versions.outdated_nodes(target) or versions.cluster != target),
+        "control_planes": versions.outdated_servers(target),
+        "nodes": versions.outdated_nodes(target),
     }
 
 
-def kubeadm(module: AnsibleModule) -> kubernetes_kubeadm.Kubeadm:
+def target_kubeadm(module: AnsibleModule) -> kubernetes_kubeadm.Kubeadm:
     """Return a runner for the target version's kubeadm."""
-    return kubernetes_kubeadm.Kubeadm(module.params["config"], program=upgrade.program(module.params["version"]))
+    return kubernetes_kubeadm.Kubeadm(module.params["config"], program=upgrade.find_kubeadm(module.params["version"]))
 
 
-def control_plane(module: AnsibleModule) -> dict[str, Any]:
+def upgrade_control_plane(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade this host's static pods to the target version."""
     params, outcome = module.params, member.Outcome([], [])
     if module.check_mode:  # the new binaries have not been downloaded
-        guard_options.foresee(module, params["guard"])
+        guard_options.warn_if_refused(module, params["guard"])
         return {"changed": True, "steps": [f"bring the static pods to {params['version']}"]}
-    spec = member.Wish(params["name"], params["address"], params["timeout"])
+    spec = member.NodeSpec(params["name"], params["address"], params["timeout"])
     adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
-    pods = static.Pods(member.api(), spec.name)
-    member.replace(spec, kubeadm(module), pods, adapter, lock, outcome=outcome, check=False)
-    return {"changed": bool(outcome.steps), "steps": outcome.steps, "diff": member.shown(outcome)}
+    pods = static.Pods(member.admin_client(), spec.name)
+    member.replace_static_pods(spec, target_kubeadm(module), pods, adapter, lock, outcome=outcome, check=False)
+    return {"changed": bool(outcome.steps), "steps": outcome.steps, "diff": member.ansible_diff(outcome)}
 
 
-def cluster(module: AnsibleModule) -> dict[str, Any]:
+def upgrade_cluster(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade kubeadm's in-cluster configuration to the target version."""
-    client = member.api()
+    client = member.admin_client()
     if kubernetes_kubeadm.cluster_version(client) == module.params["version"]:
         return {"changed": False}
     if not module.check_mode:
-        upgrade.cluster(kubeadm(module))
+        upgrade.upgrade_cluster_config(target_kubeadm(module))
     return {"changed": True}
 
 
-def node(module: AnsibleModule) -> dict[str, Any]:
+def upgrade_kubelet(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade this node's kubelet to the target version."""
     params, guard, guarded = module.params, module.params["guard"], None
     if guard:
         guarded = guard_options.adapter(guard), guard_options.lock(guard)
-    needed = upgrade.node(params["name"], params["version"], params["timeout"], guarded, check=module.check_mode)
+    needed = upgrade.upgrade_node(
+        params["name"], params["version"], params["timeout"], guarded, check=module.check_mode
+    )
     if needed and guard and module.check_mode:
-        guard_options.foresee(module, guard)
+        guard_options.warn_if_refused(module, guard)
     return {"changed": needed}
 
 
-STATES = {"judged": judged, "control_plane": control_plane, "cluster": cluster, "node": node}
+STATES = {
+    "judged": check_upgrade,
+    "control_plane": upgrade_control_plane,
+    "cluster": upgrade_cluster,
+    "node": upgrade_kubelet,
+}
 
 
 def main() -> None:

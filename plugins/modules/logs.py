@@ -133,27 +133,27 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._logs import loki, reading
+from ansible_collections.holdfast.platform.plugins.module_utils._logs import loki, search
 
 #: Every host is expected to log at least once in this many minutes.
-MINUTES = 10
+WINDOW_MINUTES = 10
 
 
-def lines(params: Mapping[str, Any]) -> list[str]:
+def search_logs(params: Mapping[str, Any]) -> list[str]:
     """Return the matching log records. Raises Failed."""
     if params["store"] == "loki":
-        return loki.lines(loki.Client(params), params)
-    return reading.lines(elasticsearch.client(params), params)
+        return loki.search(loki.Client(params), params)
+    return search.search(elasticsearch.create_client(params), params)
 
 
-def missing(params: Mapping[str, Any]) -> list[str]:
+def silent_hosts(params: Mapping[str, Any]) -> list[str]:
     """Return the hosts that send no logs. Raises Failed."""
     # Callers omit dead hosts from `hosts`. Try such members last, because each costs a connection timeout.
     members = sorted(params["members"].items(), key=lambda member: member[0] not in params["hosts"])
     params = {**params, "members": dict(members)}
     if params["store"] == "loki":
-        return loki.silent(loki.Client(params), params["hosts"], MINUTES, params["text"])
-    return reading.silent(elasticsearch.client(params), params["hosts"], MINUTES, params["text"])
+        return loki.silent_hosts(loki.Client(params), params["hosts"], WINDOW_MINUTES, params["text"])
+    return search.silent_hosts(elasticsearch.create_client(params), params["hosts"], WINDOW_MINUTES, params["text"])
 
 
 def main() -> None:
@@ -179,17 +179,19 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    if not 0 < params["last"] <= reading.MOST:
-        module.fail_json(msg=f"last: {params['last']} is not between 1 and {reading.MOST}")
+    if not 0 < params["last"] <= search.MAX_RECORDS:
+        module.fail_json(msg=f"last: {params['last']} is not between 1 and {search.MAX_RECORDS}")
     try:
         if params["state"] == "read":
-            module.exit_json(changed=False, lines=lines(params))
-        silent = until(lambda: missing(params), params["timeout"], pause=1)
+            module.exit_json(changed=False, lines=search_logs(params))
+        silent = until(lambda: silent_hosts(params), params["timeout"], pause=1)
     except Failed as error:
         module.fail_json(msg=f"logs: {error}")
     if silent:
         text_filter = f" with the text {params['text']!r}" if params["text"] else ""
-        message = f"logs: no records received in the last {MINUTES} minutes from {', '.join(silent)}{text_filter}"
+        message = (
+            f"logs: no records received in the last {WINDOW_MINUTES} minutes from {', '.join(silent)}{text_filter}"
+        )
         module.fail_json(msg=message, silent=silent)
     module.exit_json(changed=False, silent=[])
 

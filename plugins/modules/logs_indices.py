@@ -75,11 +75,13 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    client, replicas = elasticsearch.client(params), params["replicas"]
+    client, replicas = elasticsearch.create_client(params), params["replicas"]
     try:
-        timeout = 0 if module.check_mode else elasticsearch.PATIENCE
+        timeout = 0 if module.check_mode else elasticsearch.ELECTION_TIMEOUT
         indices = keeping.parse(elasticsearch.read(client, keeping.LIST, timeout))
-        warning = shards.shortage(client, indices, shards.needed(params["keep"], replicas), params["zones"])
+        warning = shards.capacity_warning(
+            client, indices, shards.required_shards(params["keep"], replicas), params["zones"]
+        )
         if warning:
             module.warn(warning)
         names = [index.name for index in indices if index.is_open and index.replicas != replicas]

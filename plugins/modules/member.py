@@ -149,13 +149,13 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    alone,
     guard,
     guard_options,
+    host_lock,
     member,
     refusals,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
+from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
@@ -163,16 +163,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 def wait(params: Mapping[str, Any]) -> None:
     """Wait until the member is ready. On timeout, raises Failed with the units' last log lines."""
     ready = member.Ready(**{**params["ready"], "statuses": tuple(params["ready"]["statuses"])})
-    reason = until(lambda: member.ask(ready), params["timeout"])
+    reason = until(lambda: member.probe(ready), params["timeout"])
     if reason:
-        logs = "\n".join(last_words(unit) for unit in params["units"])
+        logs = "\n".join(last_log_lines(unit) for unit in params["units"])
         raise Failed(f"{params['service']} is not ready after {params['timeout']} s: {reason}\n{logs}")
 
 
-def act(params: Mapping[str, Any], steps: Sequence[member.Step]) -> None:
+def apply_steps(params: Mapping[str, Any], steps: Sequence[member.Step]) -> None:
     """Apply the steps, and check that a started member is ready. Raises Failed."""
     for step in steps:
-        member.carry_out(step, params["timeout"])
+        member.apply_step(step, params["timeout"])
     if params["state"] == "stopped":
         # A unit that was stopped on purpose has not failed, even if it exited with an error while it was starting.
         failed = [unit.name for unit in member.read_units(params["units"]) if unit.active == "failed"]
@@ -180,41 +180,41 @@ def act(params: Mapping[str, Any], steps: Sequence[member.Step]) -> None:
             run(["systemctl", "reset-failed", "--", *failed])
         return
     if steps:
-        member.insist(member.read_units(params["units"]))
+        member.require_running(member.read_units(params["units"]))
     if params["ready"]:
         wait(params)
 
 
-def stopped(steps: Sequence[member.Step]) -> set[str]:
+def stopped_units(steps: Sequence[member.Step]) -> set[str]:
     """Return the units that the steps stop."""
     return {step.unit for step in steps if step.verb in ("restart", "stop")}
 
 
-def guarded(params: Mapping[str, Any], steps: Sequence[member.Step]) -> str:
+def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step]) -> str:
     """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
-    stops = stopped(steps)
+    stops = stopped_units(steps)
     if params["guard"]:
         refusals.count(params["service"], 0)
     if not params["guard"]:
-        act(params, steps)
+        apply_steps(params, steps)
         return ""
     adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
     if not stops:
         starts = any(step.verb == "start" and step.unit in adapter.units for step in steps)
         with lock.starting() if starts else nullcontext():
-            act(params, steps)
+            apply_steps(params, steps)
         return ""
     # Start stopped units before the guard check: the cluster may need them to tolerate stopping the others.
     remaining = [step for step in steps if step.verb not in ("enable", "start")]
     for step in (step for step in steps if step not in remaining):
-        member.carry_out(step, params["timeout"])
+        member.apply_step(step, params["timeout"])
     request = guard.Stop(
         params["guard"]["name"],
         leader=bool(stops & adapter.units),
         returns=params["state"] == "started",
         timeout=params["timeout"],
     )
-    return guard.stop(adapter, lock, request, lambda: act(params, remaining))
+    return guard.stop(adapter, lock, request, lambda: apply_steps(params, remaining))
 
 
 def main() -> None:
@@ -249,26 +249,26 @@ def main() -> None:
     enabled: list[member.Step] = []
     try:
         if params["restoring"] and not module.check_mode:
-            alone.release(params["units"])
+            host_lock.release(params["units"])
         elif params["state"] == "started" and not params["restoring"]:
-            alone.check_held(params["units"])
+            host_lock.check_held(params["units"])
         if module.check_mode:
             units = member.read_units(params["units"])
         else:
             changed = any(effect != "none" for effect in params["effects"].values())
             units, enabled = member.prepare(params["units"], enable=params["state"] == "started", changed=changed)
         if params["state"] == "started":
-            steps = member.plan(units, {**params["effects"], **guard_options.overdue(params["guard"])})
+            steps = member.plan(units, {**params["effects"], **guard_options.pending_effects(params["guard"])})
         else:
             steps = member.plan_stop(units)
         if module.check_mode:
-            reasons = guard_options.foresee(module, params["guard"]) if stopped(steps) else []
+            reasons = guard_options.warn_if_refused(module, params["guard"]) if stopped_units(steps) else []
         else:
-            successor = guarded(params, steps)
+            successor = apply_guarded(params, steps)
             steps = [*enabled, *steps]
             engine.carried_out(params["bundles"], params["effects"])
         for unit in units if params["state"] == "started" else ():
-            if unit.forgotten:
+            if unit.lacks_autostart:
                 module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
     except guard.Refused as refusal:
         refusals.fail(module, params["service"], refusal)

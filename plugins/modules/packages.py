@@ -166,7 +166,7 @@ import dataclasses
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
-from ansible_collections.holdfast.platform.plugins.module_utils._host import packages, requirements, settled
+from ansible_collections.holdfast.platform.plugins.module_utils._host import packages, requirements, result_cache
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
@@ -205,21 +205,21 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        data = bool(module.params["data"]) and packages.insist(**module.params["data"])
+        data = bool(module.params["data"]) and packages.check_data_version(**module.params["data"])
         missing = packages.read_missing(module.params["names"])
         if module.params["requires"]:
             unit, options = module.params["requires"]["unit"], dict(module.params["requires"])
             del options["unit"]
-            requires = requirements.Wanted(**options)
+            requires = requirements.Requirements(**options)
             # Once installed, the service itself listens on these ports.
-            if not missing or (unit and member.read_units([unit])[0].runs):
+            if not missing or (unit and member.read_units([unit])[0].is_running):
                 requires = dataclasses.replace(requires, ports=())
-            problems = requirements.judge(requires, requirements.read(requires))
+            problems = requirements.find_unmet(requires, requirements.read(requires))
             if problems:
                 module.fail_json(msg="nothing was changed: " + "; ".join(problems), problems=problems)
         if not module.check_mode:
             packages.allow_services()  # a run killed during an installation may have left service starts blocked
-            packages.put_back(module.params["before"])
+            packages.restore_originals(module.params["before"])
         pinned = packages.pin(module.params["pins"], check=module.check_mode)
         if module.params["defer"]:
             versions = packages.read_versions(module.params["names"])
@@ -230,7 +230,7 @@ def main() -> None:
         users = packages.add_users(module.params["users"], check=module.check_mode)
         installed: list[str] = []
         if missing:
-            with packages.in_place({} if module.check_mode else module.params["before"]):
+            with packages.preinstall_files({} if module.check_mode else module.params["before"]):
                 installed = packages.install(missing, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=str(error))
@@ -238,7 +238,7 @@ def main() -> None:
     # Host requirements can stop being met without any file changing, so such results are not cached.
     if not (missing or users or module.check_mode or module.params["requires"] or module.params["pins"]):
         files = [module.params["data"]["files"]] if module.params["data"] else []
-        settled.leave(module.params["mark"], result, [*settled.ACCOUNTS, *packages.RESTS_ON], files)
+        result_cache.save(module.params["mark"], result, [*result_cache.ACCOUNTS, *packages.CACHE_DEPENDENCIES], files)
     module.exit_json(changed=bool(missing or users or pinned), **result)
 
 

@@ -151,31 +151,37 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
     reconcile,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    AbsentError,
     Client,
     FailedError,
     UnavailableError,
+    UnreachableError,
 )
 
 #: Seconds to wait for a restarted member to be back in sync.
-IN_SYNC = 180
+SYNC_TIMEOUT = 180
 
 
 def restart(options: Mapping[str, Any], waiting: Sequence[str]) -> list[str]:
     """Perform the pending restarts, if any. Raises guard.Refused or Failed."""
     if not waiting:
         return []
-    adapter = guard.made(options)
-    return patroni_restart.carry_out(adapter, lambda name: guard_options.lock({**options, "name": name}), IN_SYNC)
+    adapter = guard.create_adapter(options)
+    return patroni_restart.rolling_restart(
+        adapter, lambda name: guard_options.lock({**options, "name": name}), SYNC_TIMEOUT
+    )
 
 
-def foresee(module: AnsibleModule, options: Mapping[str, Any], outcome: Outcome) -> list[str]:
+def predict_restarts(module: AnsibleModule, options: Mapping[str, Any], outcome: Outcome) -> list[str]:
     """Return the restarts that would happen, and warn if the guard would currently refuse the first one."""
     if outcome.url is None or not (outcome.restart or outcome.restart_required):
         return []
-    state = guard.made(options).load()
+    state = guard.create_adapter(options).load()
     members = outcome.restart_required or sorted(state.members)
-    guard_options.foresee(module, options, patroni_restart.due(state) or patroni_restart.first(state, outcome.restart))
+    guard_options.warn_if_refused(
+        module,
+        options,
+        patroni_restart.next_to_restart(state) or patroni_restart.first_to_restart(state, outcome.restart),
+    )
     return [f"restart {name}" for name in members]
 
 
@@ -204,7 +210,9 @@ def main() -> None:
         restarts: list[str] = []
         if guard:
             restarts = (
-                foresee(module, guard, outcome) if module.check_mode else restart(guard, outcome.restart_required)
+                predict_restarts(module, guard, outcome)
+                if module.check_mode
+                else restart(guard, outcome.restart_required)
             )
     except cluster_guard.Refused as refusal:
         refusals.fail(module, "postgresql", refusal, "a member has a pending restart")
@@ -216,7 +224,7 @@ def main() -> None:
         module.fail_json(msg=str(error))
     except UnavailableError as error:
         module.fail_json(msg=f"no cluster member responds: {error}")
-    except (AbsentError, FailedError, NotConvergedError) as error:
+    except (UnreachableError, FailedError, NotConvergedError) as error:
         module.fail_json(msg=f"the dynamic configuration could not be reconciled: {error}")
     if outcome.url is None:
         module.warn("nothing is running at any of the addresses yet; the entire configuration is reported as a change")

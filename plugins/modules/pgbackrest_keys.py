@@ -98,18 +98,18 @@ def main() -> None:
         """Apply the phase to one repository; return whether it changed, and the remaining problems."""
         try:
             if verified:
-                return False, [] if check else list(keys.closed(repository, passphrases))
+                return False, [] if check else list(keys.check_accepted(repository, passphrases))
             # Every write is read back.
             changed = leader and keys.ensure(repository, passphrases, check=check)
-            return changed, list(keys.still_open(repository, passphrases)) if leader and not check else []
+            return changed, list(keys.check_retired(repository, passphrases)) if leader and not check else []
         except Failed as failure:
             return False, [str(failure)]
 
     results: list[tuple[bool, list[str]]] = []
     try:
         settings = json.loads(Path(params["settings"]).read_text(encoding="utf-8"))
-        with keys.no_copy_is_made(params["timeout"]):
-            leader = keys.leads(settings["socket"], settings["port"])
+        with keys.backup_lock(params["timeout"]):
+            leader = keys.is_leader(settings["socket"], settings["port"])
             repositories = [keys.Repository(store, settings["stanza"]) for store in settings["stores"]]
             with ThreadPoolExecutor() as pool:  # each file and passphrase needs a separate process
                 results = list(pool.map(apply_phase, repositories))

@@ -98,8 +98,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import give_up, guard_options
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_options
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import adopt, driver, recovery
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore_steps as steps
@@ -108,43 +108,43 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 UNIT = "holdfast-postgresql-adopt"
 
 
-def spare(module: AnsibleModule, own: str) -> bool:
+def stop_unmanaged_servers(module: AnsibleModule, own: str) -> bool:
     """Stop unmanaged servers if their loss is confirmed, and return whether any was running. Raises Failed."""
-    servers = adopt.listed()
-    losses = [give_up.Loss(own, f"an unmanaged PostgreSQL server has data in {server.data}") for server in servers]
-    reasons = give_up.withheld(losses, module.params["give_up"])
+    servers = adopt.list_servers()
+    losses = [data_loss.Loss(own, f"an unmanaged PostgreSQL server has data in {server.data}") for server in servers]
+    reasons = data_loss.unconfirmed(losses, module.params["give_up"])
     if reasons:
         raise Failed("; ".join(reasons))
     running = [server for server in servers if server.runs]
     for server in running if not module.check_mode else ():
-        adopt.rest(server)
+        adopt.stop_server(server)
     return bool(running)
 
 
-def take(module: AnsibleModule, server: adopt.Server, settings: dict[str, str]) -> None:
+def adopt_server(module: AnsibleModule, server: adopt.Server, settings: dict[str, str]) -> None:
     """Start the member from the server's data and settings. Raises Failed after restarting the original server."""
     params = module.params
     data = Path(params["data_dir"])
     staging = data.with_name(f"{data.name}.adopted")
-    instance = recovery.Place(params["bin_dir"], str(staging), UNIT, params["stanza"], archive=False)
-    adopt.rest(server)
+    instance = recovery.Instance(params["bin_dir"], str(staging), UNIT, params["stanza"], archive=False)
+    adopt.stop_server(server)
     try:
-        adopt.copy(server, staging, settings)
+        adopt.copy_data(server, staging, settings)
         adopt.prepare(
             instance,
             params["parameters"],
             steps.connector(instance),
             lambda session: steps.set_passwords(session, params["passwords"], params["replication_user"]),
         )
-        steps.forget_keys(params)
+        steps.delete_dcs_keys(params)
         staging.rename(data)
     except (Failed, OSError, driver.Error):
-        adopt.wake(server)
+        adopt.start_server(server)
         raise
-    steps.lead(params)
+    steps.start_as_leader(params)
 
 
-def act(module: AnsibleModule) -> dict[str, Any]:
+def execute(module: AnsibleModule) -> dict[str, Any]:
     """Perform the adoption and return the module result. Raises Failed."""
     params = module.params
     local_name = f"{params['guard']['name']}/postgresql"
@@ -152,27 +152,27 @@ def act(module: AnsibleModule) -> dict[str, Any]:
     if Path(params["data_dir"], "PG_VERSION").exists():
         return {"changed": False, "adopted": ""}
     if local_name not in requested:
-        return {"changed": spare(module, local_name), "adopted": ""}
+        return {"changed": stop_unmanaged_servers(module, local_name), "adopted": ""}
     if len(requested) > 1:
         raise Failed(f"a cluster can adopt only one server, but {', '.join(requested)} are listed for adoption")
-    if not params["founding"] or steps.leading(steps.cluster(params)):
+    if not params["founding"] or steps.running_leader(steps.cluster_members(params)):
         raise Failed(
             f"{local_name} cannot be adopted: the cluster already has data. Migrate the server's data with pg_dump"
         )
-    server = adopt.choose(adopt.listed(), params["version"])
+    server = adopt.select_server(adopt.list_servers(), params["version"])
     if not server.runs:  # stopped by an interrupted run or manually; it must be running to be queried
         if module.check_mode:
             return {"changed": True, "adopted": str(server.data)}
-        adopt.wake(server)
-    facts = adopt.judge(
+        adopt.start_server(server)
+    facts = adopt.check_adoptable(
         server, Path(params["data_dir"]), params["parameters"], params["guard"]["name"], params["members"]
     )
     for warning in adopt.warnings(facts):
         module.warn(f"{local_name}: {warning}")
-    settings = adopt.kept(facts["settings"], params["parameters"])
+    settings = adopt.inherited_settings(facts["settings"], params["parameters"])
     if not module.check_mode:
-        with restoring("postgresql"):
-            take(module, server, settings)
+        with restore_lock("postgresql"):
+            adopt_server(module, server, settings)
     return {"changed": True, "adopted": str(server.data), "settings": settings}
 
 
@@ -194,9 +194,9 @@ def main() -> None:
         supports_check_mode=True,
     )
     if not module.check_mode:
-        driver.insist(module)
-    with driver.telling(module):
-        module.exit_json(**act(module))
+        driver.require(module)
+    with driver.report_errors(module):
+        module.exit_json(**execute(module))
 
 
 if __name__ == "__main__":

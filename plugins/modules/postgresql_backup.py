@@ -69,12 +69,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
+from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup as rules
 
 UNIT = "holdfast-postgresql-backup@{}.service"
-PROGRAM = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
+SCRIPT = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
 RUN = Path("/var/lib/holdfast/postgresql-backup/run.json")
 
 
@@ -89,7 +89,7 @@ def back_up(timeout: int, *, due: bool) -> dict[str, Any]:
     if due and not started.status and not RUN.exists():
         return {}
     if not RUN.exists():
-        raise Failed(f"{unit} did not complete: {started.err.strip()}\n{last_words(unit)}")
+        raise Failed(f"{unit} did not complete: {started.err.strip()}\n{last_log_lines(unit)}")
     record: dict[str, Any] = json.loads(RUN.read_text(encoding="utf-8"))
     return record
 
@@ -109,14 +109,14 @@ def main() -> None:
         for name in module.params["give_up"]:
             kind, _, system = name.partition("/")
             if kind == "postgresql":
-                run(["runuser", "-u", "postgres", "--", PROGRAM, "give-up", system])
+                run(["runuser", "-u", "postgres", "--", SCRIPT, "give-up", system])
         record = back_up(module.params["timeout"], due=module.params["due"])
     except (Failed, OSError, ValueError) as error:
         module.fail_json(msg=f"postgresql backup: {error}")
     if not record or not record["leader"]:
         module.exit_json(changed=False, leader=not record)
     errors = [f"{name}: {entry['error']}" for name, entry in record["stores"].items() if "error" in entry]
-    metrics = rules.figures(record)
+    metrics = rules.summarize_run(record)
     if len(errors) == len(record["stores"]):
         module.fail_json(msg="postgresql backup: the backup failed in every store: " + "; ".join(errors), leader=True)
     for reason in errors:

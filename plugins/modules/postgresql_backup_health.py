@@ -72,12 +72,12 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 REPORT = ["runuser", "-u", "postgres", "--", "/usr/local/lib/holdfast/pgbackrest_postgresql.py", "report"]
 
 
-def settled(patience: int) -> dict[str, Any]:
+def wait_for_report(patience: int) -> dict[str, Any]:
     """Return the report, after waiting for a new cluster's initial backup. Raises Failed or ValueError."""
     deadline = time.monotonic() + patience
     while True:
         report: dict[str, Any] = json.loads(run(REPORT, timeout=300).out)
-        if not report["leader"] or not rules.first_awaited(report) or time.monotonic() > deadline:
+        if not report["leader"] or not rules.awaits_initial_backup(report) or time.monotonic() > deadline:
             return report
         time.sleep(3)
 
@@ -93,19 +93,19 @@ def main() -> None:
     )
     params = module.params
     try:
-        report = settled(params["patience"])
+        report = wait_for_report(params["patience"])
     except (Failed, ValueError) as error:
         module.fail_json(
             msg=f"postgresql backups: {error}", problems=[str(error)], leader=False, no_way_back=str(error)
         )
-    policy = rules.Wish(params["every"], params["rpo"])
-    problems = rules.judge(policy, report) if report["leader"] else []
-    if report.get("gap") and rules.covered(report):
-        module.warn(f"postgresql backups: {rules.lost(report)}; backups taken since then are not affected")
+    policy = rules.Policy(params["every"], params["rpo"])
+    problems = rules.find_problems(policy, report) if report["leader"] else []
+    if report.get("gap") and rules.has_backup_after_gap(report):
+        module.warn(f"postgresql backups: {rules.describe_gap(report)}; backups taken since then are not affected")
     result = {
         "problems": problems,
         "leader": report["leader"],
-        "no_way_back": rules.way_back(policy, report) if report["leader"] else "",
+        "no_way_back": rules.rollback_blocker(policy, report) if report["leader"] else "",
     }
     if problems:
         module.fail_json(msg="postgresql backups: " + "; ".join(problems), **result)

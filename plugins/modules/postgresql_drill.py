@@ -86,7 +86,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import drill, driver
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
 
@@ -111,14 +111,14 @@ def main() -> None:
     params, start = module.params, time.time()
     if module.check_mode:
         module.exit_json(changed=params["state"] != "verified", figures={}, begin=start)
-    driver.insist(module)
-    with driver.telling(module), restoring("postgresql"):
+    driver.require(module)
+    with driver.report_errors(module), restore_lock("postgresql"):
         drill.refuse_member(params)
         if params["state"] == "absent":
             module.exit_json(changed=drill.remove(params), figures={}, begin=start)
         if params["state"] == "restored":
             module.exit_json(changed=True, figures=drill.restore(params), begin=start)
-        metrics, problems = drill.examine(params)
+        metrics, problems = drill.verify(params)
     if problems:
         module.fail_json(
             msg="postgresql: the restored backup failed verification: " + "; ".join(problems), figures=metrics

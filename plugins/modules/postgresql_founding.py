@@ -67,7 +67,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import give_up, guard_options
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_options
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
@@ -77,7 +77,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 AS_POSTGRES = ["runuser", "-u", "postgres", "--"]
 
 
-def led(guard: Mapping[str, Any]) -> bool:
+def has_leader(guard: Mapping[str, Any]) -> bool:
     """Return whether the cluster has a leader, in which case a new member joins as a replica."""
     try:
         members = postgresql_guard.client(guard).first("/cluster")[1].get("members", ())
@@ -86,7 +86,7 @@ def led(guard: Mapping[str, Any]) -> bool:
     return any(one.get("role") == "leader" for one in members)
 
 
-def left_behind(params: Mapping[str, Any]) -> list[give_up.Loss]:
+def find_previous_clusters(params: Mapping[str, Any]) -> list[data_loss.Loss]:
     """Return the previous clusters that have backups in the stores. Raises Failed."""
     argv = [
         *AS_POSTGRES,
@@ -98,22 +98,25 @@ def left_behind(params: Mapping[str, Any]) -> list[give_up.Loss]:
     ]
     output = run(argv, timeout=300).out
     try:
-        return backup.left_behind(json.loads(output, strict=False))
+        return backup.abandoned_clusters(json.loads(output, strict=False))
     except ValueError as error:
         raise Failed(f"pgbackrest info: output is not JSON (is the key wrong?): {output[:300]}") from error
 
 
-def found(params: Mapping[str, Any]) -> list[str]:
+def prepare_bootstrap(params: Mapping[str, Any]) -> list[str]:
     """Prepare the bootstrap and return the confirmed losses. Raises Failed if a loss is not confirmed."""
-    losses = [] if led(params["guard"]) else left_behind(params)
-    reasons = give_up.withheld(losses, params["give_up"])
+    losses = [] if has_leader(params["guard"]) else find_previous_clusters(params)
+    reasons = data_loss.unconfirmed(losses, params["give_up"])
     if reasons:
         raise Failed("; ".join(reasons))
     for loss in losses:
         script = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
         run([*AS_POSTGRES, script, "give-up", loss.name.removeprefix("postgresql/")])
     if losses:
-        keys = {"key": client.text(params["prefix"]), "range_end": client.text(range_end(params["prefix"]))}
+        keys = {
+            "key": client.encode_field(params["prefix"]),
+            "range_end": client.encode_field(range_end(params["prefix"])),
+        }
         guard_options.etcd(params["guard"]).post("kv/deleterange", keys)
     return [loss.name for loss in losses]
 
@@ -132,7 +135,7 @@ def main() -> None:
     if module.check_mode:
         module.exit_json(changed=False, given_up=[])
     try:
-        confirmed = found(module.params)
+        confirmed = prepare_bootstrap(module.params)
     except Failed as error:
         module.fail_json(msg=f"postgresql: {error}")
     module.exit_json(changed=bool(confirmed), given_up=confirmed)

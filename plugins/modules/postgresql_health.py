@@ -179,13 +179,13 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    driver.insist(module)
-    leader, problems = view.settled(params)
+    driver.require(module)
+    leader, problems = view.wait_for_healthy(params)
     for path in params["paths"]:
-        result = view.look(params, path)
-        problems += rules.judge_client(path["name"], result, replica=path["replica"], settings=params["settings"])
-        problems += [] if isinstance(result, str) else view.open_door(params, path)
-    problems += view.databases(params) if params["server"] else []
+        result = view.probe(params, path)
+        problems += rules.check_client(path["name"], result, replica=path["replica"], settings=params["settings"])
+        problems += [] if isinstance(result, str) else view.check_tls_required(params, path)
+    problems += view.check_databases(params) if params["server"] else []
     if problems:
         module.fail_json(msg="postgresql: " + "; ".join(problems), problems=problems, leader=leader)
     module.exit_json(changed=False, problems=[], leader=leader)

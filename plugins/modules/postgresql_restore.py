@@ -139,7 +139,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
@@ -152,17 +152,17 @@ def plan(module: AnsibleModule) -> dict[str, Any]:
     """Run all checks and plan the restore."""
     params = module.params
     target = choice.parse_target(**params["target"], now=datetime.now(timezone.utc))
-    states = [rules.look_from(one) for one in params["looks"]]
-    leader = steps.leading(steps.cluster(params))
+    states = [rules.load_member_state(one) for one in params["looks"]]
+    leader = steps.running_leader(steps.cluster_members(params))
 
-    def build_plan(stock: choice.Stock) -> rules.Operation:
+    def build_plan(stock: choice.Catalog) -> rules.Operation:
         name = leader["name"] if leader else None
         return rules.plan(states, list(params["guard"]["members"]), name, target, stock, label=params["set"])
 
     if rules.pending(states):
-        operation = build_plan(choice.Stock())
+        operation = build_plan(choice.Catalog())
     else:
-        stock = server.information(steps.place(params), target)
+        stock = server.read_catalog(steps.recovery_instance(params), target)
         for one in stock.repositories:
             if one.problem:
                 module.warn(f"data that exists only in repository {one.key} will not be restored: {one.problem}")
@@ -171,12 +171,12 @@ def plan(module: AnsibleModule) -> dict[str, Any]:
             problem = steps.archive_now(params, leader)
             if problem:
                 module.warn(f"{problem}; recovery stops at the end of the archived WAL")
-            operation = build_plan(server.information(steps.place(params), target))
+            operation = build_plan(server.read_catalog(steps.recovery_instance(params), target))
     return {"changed": False, "operation": rules.dump(operation), "leader": leader["name"] if leader else None}
 
 
 @contextmanager
-def held(module: AnsibleModule) -> Iterator[None]:
+def cluster_lock(module: AnsibleModule) -> Iterator[None]:
     """Hold the cluster lock, which this run keeps until it is released."""
     if module.check_mode:
         yield
@@ -189,7 +189,7 @@ def held(module: AnsibleModule) -> Iterator[None]:
         lock.leave()
 
 
-def act(module: AnsibleModule) -> dict[str, Any]:
+def run_step(module: AnsibleModule) -> dict[str, Any]:
     """Run one step and return the module result."""
     params = module.params
     step = params["step"]
@@ -197,18 +197,18 @@ def act(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             guard_options.lock(params["guard"]).release()
         return {"changed": False}
-    with held(module):
+    with cluster_lock(module):
         if step == "look":
-            return {"changed": False, "look": asdict(steps.look(params))}
+            return {"changed": False, "look": asdict(steps.inspect_member(params))}
         if step == "plan":
             return plan(module)
         if module.check_mode:
             return {"changed": True, "operation": params["operation"]}
-        with restoring("postgresql"):
-            return carry_out(step, params)
+        with restore_lock("postgresql"):
+            return apply_step(step, params)
 
 
-def carry_out(step: str, params: Mapping[str, Any]) -> dict[str, Any]:
+def apply_step(step: str, params: Mapping[str, Any]) -> dict[str, Any]:
     """Run a step that makes changes and return the module result."""
     if step == "recover":
         return {"changed": True, "operation": rules.dump(steps.recover(params))}
@@ -217,7 +217,7 @@ def carry_out(step: str, params: Mapping[str, Any]) -> dict[str, Any]:
         return {"changed": True, "operation": rules.dump(operation), "system": system}
     if step in ("finish", "abandon"):
         return {"changed": (steps.finish if step == "finish" else steps.abandon)(params)}
-    (steps.halt if step == "stop" else steps.rejoin)(params)
+    (steps.stop_member if step == "stop" else steps.rejoin)(params)
     return {"changed": True}
 
 
@@ -254,11 +254,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     if module.params["step"] not in ("look", "stop", "release"):
-        driver.insist(module)
-    with driver.telling(module):
+        driver.require(module)
+    with driver.report_errors(module):
         try:
-            module.exit_json(**act(module))
-        except (patroni_rest.FailedError, patroni_rest.AbsentError) as error:
+            module.exit_json(**run_step(module))
+        except (patroni_rest.FailedError, patroni_rest.UnreachableError) as error:
             raise Failed(f"Patroni: {error}") from error
 
 

@@ -91,7 +91,7 @@ def main() -> None:
         module.fail_json(msg=str(failure))
     if remaining:
         module.fail_json(
-            msg=f"still logged in on this member after {params['timeout']} s: {sessions.told(remaining)}. "
+            msg=f"still logged in on this member after {params['timeout']} s: {sessions.describe(remaining)}. "
             "Reconnect these clients with the new credential, or stop them; then rerun"
         )
     module.exit_json(changed=False, seconds=round(time.monotonic() - started, 1))

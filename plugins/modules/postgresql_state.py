@@ -213,15 +213,15 @@ def main() -> None:
         if pool_user is not None and pool_user not in params["roles"]:
             module.fail_json(msg=f"pool_user: {pool_user} is not declared; declare it under roles, with a password")
         desired = parse(params["databases"], params["roles"], params["grants"])
-        if module.check_mode and (driver.connect is None or not server.listens(params["hosts"], params["port"])):
+        if module.check_mode and (driver.connect is None or not server.is_listening(params["hosts"], params["port"])):
             module.warn("PostgreSQL is not running on these hosts yet; everything is reported as a change")
             statements = plan(EMPTY_SERVER, desired) + (pool.plan([], pool_user) if pool_user else [])
         else:
-            driver.insist(module)
-            connector = reconcile.Door(params)
-            password_statements = connector.renew(module.check_mode) if params["other_passwords"] else []
+            driver.require(module)
+            connector = reconcile.Connector(params)
+            password_statements = connector.update_password(module.check_mode) if params["other_passwords"] else []
             statements = password_statements + reconcile.reconcile(
-                connector.connect, desired, pool_user, module.check_mode, connector.everywhere
+                connector.connect, desired, pool_user, module.check_mode, connector.member_sessions
             )
             if connector.silent:
                 unreachable = ", ".join(dict.fromkeys(connector.silent))

@@ -71,7 +71,11 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, Client, FailedError
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
+    Client,
+    FailedError,
+    UnreachableError,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus import health as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
@@ -102,12 +106,12 @@ def main() -> None:
             active = prometheus.request(params["url"], "/api/v1/targets?state=active")["data"]["activeTargets"]
             problems = rules.targets(params["jobs"], active)
             problems += rules.rules(prometheus.request(params["url"], "/api/v1/rules")["data"]["groups"])
-        except (AbsentError, FailedError) as error:
+        except (UnreachableError, FailedError) as error:
             return [str(error)]
         for url in params["alerts_to"]:
             try:
-                problems += rules.arrived(url, client(url, "alerts_").request(url, "/api/v2/alerts"))
-            except (AbsentError, FailedError) as error:
+                problems += rules.check_watchdog(url, client(url, "alerts_").request(url, "/api/v2/alerts"))
+            except (UnreachableError, FailedError) as error:
                 problems.append(str(error))
         return problems
 

@@ -90,9 +90,18 @@ from urllib.parse import urlencode
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, Client, FailedError
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
+    Client,
+    FailedError,
+    UnreachableError,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.course import course, grid, highest, since
+from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.range_query import (
+    align_series,
+    grid,
+    top_series,
+    trim_range,
+)
 
 
 def main() -> None:
@@ -126,18 +135,18 @@ def main() -> None:
             if error.status not in (400, 422):  # these statuses mean that the expression is at fault
                 raise
             return {"series": [], "more": 0, "problem": str(error)}
-        series = course(result, start, step, count)
+        series = align_series(result, start, step, count)
         return {
-            "series": highest(series, params["limit"]),
+            "series": top_series(series, params["limit"]),
             "more": max(0, len(series) - params["limit"]),
             "problem": "",
         }
 
     try:
         if params["trim"]:
-            start, step, count = grid(now, since(query_range("count(up)"), now, seconds, step), params["points"])
+            start, step, count = grid(now, trim_range(query_range("count(up)"), now, seconds, step), params["points"])
         answers = {query: run_query(query) for query in params["queries"]}
-    except (AbsentError, FailedError) as error:
+    except (UnreachableError, FailedError) as error:
         module.fail_json(msg=f"prometheus: {error}")
     module.exit_json(changed=False, start=start, step=step, count=count, answers=answers)
 

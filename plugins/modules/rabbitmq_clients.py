@@ -57,7 +57,7 @@ connections:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.connections import gone
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.connections import wait_until_closed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 
 
@@ -75,10 +75,12 @@ def main() -> None:
     client = rabbitmq.client(params)
 
     def list_connections() -> list[str]:
-        connections = client.ask(params["name"], "/connections?columns=user,name", seconds=rabbitmq.ALL)
+        connections = client.request_member(
+            params["name"], "/connections?columns=user,name", seconds=rabbitmq.BULK_TIMEOUT
+        )
         return sorted(f"{item['user']}: {item['name']}" for item in connections if item.get("user") in params["users"])
 
-    gone(module, list_connections, "still connected")
+    wait_until_closed(module, list_connections, "still connected")
 
 
 if __name__ == "__main__":

@@ -60,7 +60,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import versions
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.health import KHEPRI, off
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.health import KHEPRI, disabled_flags
 
 
 def main() -> None:
@@ -76,16 +76,22 @@ def main() -> None:
     name, client = module.params["name"], rabbitmq.client(module.params)
     khepri, target = module.params["khepri"], module.params["target"]
     try:
-        all_flags = client.ask(name, "/feature-flags")
-        flags = off(all_flags, khepri=khepri)
+        all_flags = client.request_member(name, "/feature-flags")
+        flags = disabled_flags(all_flags, khepri=khepri)
         enabled = [flag["name"] for flag in all_flags if flag["state"] == "enabled"]
         if target and KHEPRI not in (*flags, *enabled) and (reason := versions.needs_khepri(target)):
             module.fail_json(msg=f"rabbitmq: nothing was changed: {reason}")
         for flag in [] if module.check_mode else flags:
-            client.ask(
-                name, f"/feature-flags{path(flag)}/enable", method="PUT", body={"name": flag}, seconds=rabbitmq.ALL
+            client.request_member(
+                name,
+                f"/feature-flags{path(flag)}/enable",
+                method="PUT",
+                body={"name": flag},
+                seconds=rabbitmq.BULK_TIMEOUT,
             )
-        remaining = [] if module.check_mode else off(client.ask(name, "/feature-flags"), khepri=khepri)
+        remaining = (
+            [] if module.check_mode else disabled_flags(client.request_member(name, "/feature-flags"), khepri=khepri)
+        )
     except Failed as error:
         module.fail_json(msg=str(error))
     if remaining:

@@ -70,11 +70,11 @@ def main() -> None:
     client = rabbitmq.client(params)
 
     def find_problems() -> list[str]:
-        views = rabbitmq.views(client)
-        issues = rules.judge(params["nodes"], views)
-        reachable = rabbitmq.living(views)
+        views = rabbitmq.get_views(client)
+        issues = rules.check_membership(params["nodes"], views)
+        reachable = rabbitmq.reachable_members(views)
         if reachable[:1] == [params["name"]]:  # only one member runs the cluster-wide checks
-            issues += rules.problems(client, reachable, params["nodes"])
+            issues += rules.check_cluster(client, reachable, params["nodes"])
         return issues + (rules.probe(client, params["name"]) if params["name"] in reachable else [])
 
     try:

@@ -118,17 +118,17 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member as cluster_member
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import withheld
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import cookie, health, limits, replicas
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import member as rules
 
 
-def others(client: rabbitmq.Client, params: dict[str, Any]) -> list[str]:
+def peer_nodes(client: rabbitmq.Client, params: dict[str, Any]) -> list[str]:
     """List the nodes of the other reachable members, which can run commands on behalf of this one."""
-    views = rabbitmq.views(client)
-    return [params["nodes"][member] for member in rabbitmq.living(views) if member != params["name"]]
+    views = rabbitmq.get_views(client)
+    return [params["nodes"][member] for member in rabbitmq.reachable_members(views) if member != params["name"]]
 
 
 def repair(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> tuple[bool, list[str]]:
@@ -136,9 +136,9 @@ def repair(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> t
     name, node = params["name"], params["nodes"][params["name"]]
     changed = False
     try:
-        if params["limits"] and not check and client.objection(name, "local-alarms"):
+        if params["limits"] and not check and client.health_check(name, "local-alarms"):
             changed = limits.apply(node, params["limits"])
-        streams = replicas.missing_here(client, name, node, len(params["nodes"]))
+        streams = replicas.streams_needing_replica(client, name, node, len(params["nodes"]))
         return changed or bool(streams), [] if check else replicas.add(node, streams)
     except Failed as error:  # the restart that follows may fix it
         return changed, [str(error)]
@@ -153,23 +153,25 @@ def present(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> d
     # Apply the cookie before any restart, or a restarted member could not reconnect to its peers.
     cookie_changed = runs and cookie.differs()
     if cookie_changed and not check:
-        cookie.settle()
-    host = rules.read(data_dir, node, runs=runs)
-    views = rabbitmq.views(client)
-    unjoined = rules.beginners(client, views)
+        cookie.apply_cookie()
+    host = rules.read_host(data_dir, node, runs=runs)
+    views = rabbitmq.get_views(client)
+    unjoined = rules.unjoined_members(client, views)
     host = replace(host, unfinished=host.unfinished or name in unjoined)
-    membership = rules.standing(host, name, {member: view for member, view in views.items() if member not in unjoined})
+    membership = rules.determine_membership(
+        host, name, {member: view for member, view in views.items() if member not in unjoined}
+    )
     joins = membership.where == rules.JOINABLE
     queried = not check or Path(given["ca"]).exists()
     if joins and given["version"]:
-        cluster = [member for member in rabbitmq.living(views) if member != name and member not in unjoined]
+        cluster = [member for member in rabbitmq.reachable_members(views) if member != name and member not in unjoined]
         rules.require_version(name, given["version"], health.running_versions(client, cluster))
     serving = membership.where == rules.MEMBER and isinstance(views[name], rabbitmq.View)
     repaired, warnings = repair(client, given, check=check) if serving else (False, [])
     result = {
         "changed": joins or cookie_changed or repaired,
         "notes": warnings,
-        "runs": unit.runs,
+        "runs": unit.is_running,
         "standing": membership.where,
         "asked": queried,
         "begins": joins or host.unfinished,
@@ -182,14 +184,14 @@ def present(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> d
         if membership.aside:
             result["aside"] = str(rules.set_aside(data_dir, node))
         if membership.forgotten:
-            rules.forget(node, others(client, given)[0])
-        rules.allow()
+            rules.forget(node, peer_nodes(client, given)[0])
+        rules.allow_first_start()
     return result
 
 
-def leaving(client: rabbitmq.Client, params: dict[str, Any]) -> tuple[str, rabbitmq.View, list[str]]:
+def resolve_removal(client: rabbitmq.Client, params: dict[str, Any]) -> tuple[str, rabbitmq.View, list[str]]:
     """Return a remaining node, its view, and the nodes that match the name, whether in the inventory or not."""
-    views = {member: view for member, view in rabbitmq.views(client).items() if isinstance(view, rabbitmq.View)}
+    views = {member: view for member, view in rabbitmq.get_views(client).items() if isinstance(view, rabbitmq.View)}
     views.pop(params["name"], None)
     if not views:
         raise Failed(f"cannot remove {params['name']}: no other member responds")
@@ -204,16 +206,16 @@ def leaving(client: rabbitmq.Client, params: dict[str, Any]) -> tuple[str, rabbi
 
 def removable(client: rabbitmq.Client, params: dict[str, Any]) -> dict[str, Any]:
     """Refuse a removal that would lose messages, unless the loss is confirmed."""
-    through, view, targets = leaving(client, params)
+    through, view, targets = resolve_removal(client, params)
     losses = [loss for node in targets for loss in rules.losses(node, through, runs=view.nodes[node])]
-    if reasons := withheld(losses, params["give_up"]):
+    if reasons := unconfirmed(losses, params["give_up"]):
         raise Failed("; ".join(reasons))
     return {"changed": False}
 
 
 def absent(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Remove a node from the cluster, whether it is in the inventory or not."""
-    through, view, targets = leaving(client, params)
+    through, view, targets = resolve_removal(client, params)
     for node in [] if check else targets:
         if view.nodes[node]:
             raise Failed(f"{node} is still running: stop it first, or permanently isolate its host")
@@ -221,7 +223,7 @@ def absent(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> d
     return {"changed": bool(targets), "members": sorted(set(view.nodes) - set(targets))}
 
 
-def rebalanced(params: dict[str, Any]) -> list[str]:
+def rebalance_leaders(params: dict[str, Any]) -> list[str]:
     """Rebalance the queue leaders. A failure is returned as a warning, because the cluster still works."""
     try:
         replicas.rebalance(params["nodes"][params["name"]])
@@ -262,9 +264,9 @@ def main() -> None:
         elif check:
             pass
         elif params["state"] == "formed":
-            rules.allow()
+            rules.allow_first_start()
         elif params["state"] == "rebalanced":
-            result["notes"] = rebalanced(params)
+            result["notes"] = rebalance_leaders(params)
         else:
             result["notes"] = rules.join(client, params["name"], params["nodes"], params["timeout"])
     except Failed as error:

@@ -46,7 +46,7 @@ EXAMPLES = r"""
   holdfast.platform.rabbitmq_restore:
     name: "{{ inventory_hostname }}"
     settings: /etc/holdfast/backup/rabbitmq/settings.json
-    copy: "{{ __rabbitmq_chosen.chosen }}"
+    copy: "{{ __rabbitmq_selected.chosen }}"
 """
 
 RETURN = r"""
@@ -77,13 +77,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Unreachable, Unsure
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, Unreachable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import describe, live
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import describe, parse_definitions
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.restore import select
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.snapshot import DEFINITIONS
 
@@ -91,7 +91,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.snapsh
 def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Import the objects of a backup that are missing, and count them. Raises Failed."""
     try:
-        current = rules.look(client, member)
+        current = rules.get_definitions(client, member)
     except Unreachable:
         if not check:
             raise
@@ -101,9 +101,9 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
         sections: dict[str, list[dict[str, Any]]] = {}
         for key, entry in selection.entries.items():
             sections.setdefault(key[0], []).append(entry)
-        with contextlib.suppress(Unsure):  # the check below shows what was imported
+        with contextlib.suppress(OutcomeUnknown):  # the check below shows what was imported
             rules.write(client, member, sections)
-        existing = live(rules.look(client, member))
+        existing = parse_definitions(rules.get_definitions(client, member))
         if missing := [describe(key) for key in selection.entries if key not in existing]:
             raise Failed(
                 f"{len(missing)} of {len(selection.entries)} objects were not restored: {', '.join(missing[:10])}"
@@ -114,7 +114,7 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
 
 def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Download the backup and import the missing objects. Raises Failed."""
-    settings, backup = restic.load(given["settings"]), restic.Copy.of(given["copy"])
+    settings, backup = restic.load(given["settings"]), restic.StoredBackup.of(given["copy"])
     directory = settings.home / "restore" / backup.id
     manifest = restic.fetch(settings, backup, directory)
     definitions = json.loads((directory / DEFINITIONS).read_text(encoding="utf-8"))
@@ -132,7 +132,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        with restoring("rabbitmq"):
+        with restore_lock("rabbitmq"):
             module.exit_json(**restore(module.params, check=module.check_mode))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=str(error))

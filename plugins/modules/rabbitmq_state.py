@@ -114,7 +114,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest as cluster_rest
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import SOON, Unsure
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import REQUEST_TIMEOUT, OutcomeUnknown
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model, replicas
@@ -124,25 +124,25 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 ATTEMPTS = 3
 
 
-def planned(client: rabbitmq.Client, member: str, params: dict[str, Any]) -> rules.Plan:
+def build_plan(client: rabbitmq.Client, member: str, params: dict[str, Any]) -> rules.Plan:
     """Read the definitions and plan the changes. Raises Failed."""
-    desired, passwords = export.declared(json.loads(params["definitions"] or "[]"))
-    desired |= {**model.vhosts(json.loads(params["vhosts"])), **model.users(params["users"])}
+    desired, passwords = export.parse_exports(json.loads(params["definitions"] or "[]"))
+    desired |= {**model.parse_vhosts(json.loads(params["vhosts"])), **model.parse_users(params["users"])}
     passwords |= {str(user["name"]): user.get("password") for user in params["users"]}
-    changes = rules.plan(desired, passwords, rules.look(client, member))
+    changes = rules.plan(desired, passwords, rules.get_definitions(client, member))
     if changes.obstacles:
         raise Failed("; ".join(changes.obstacles))
     node = params["nodes"].get(member, "")
     if params["only_degraded"]:
         changes = rules.removals_of(changes, degraded(client, member, node) if changes.goes else [])
-    rules.spare(client, member, node, changes, params["give_up"])
+    rules.keep_objects_in_use(client, member, node, changes, params["give_up"])
     return changes
 
 
 def degraded(client: rabbitmq.Client, member: str, node: str) -> list[tuple[str, str]]:
     """List the queues that lack replicas even though all members are running. Raises Failed."""
-    nodes = rabbitmq.look(client, member).nodes
-    queues = replicas.survey(node) if all(nodes.values()) else []
+    nodes = rabbitmq.get_view(client, member).nodes
+    queues = replicas.list_replicas(node) if all(nodes.values()) else []
     return [(queue["vhost"], queue["name"]) for queue in queues if replicas.degraded(queue, len(nodes))]
 
 
@@ -151,7 +151,7 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     name, members = given["name"], given["members"]
     client = rabbitmq.client({**given, "members": {name: members[name], **members}})
     try:
-        url, _ = client.first("/api/whoami", timeout=SOON)
+        url, _ = client.first("/api/whoami", timeout=REQUEST_TIMEOUT)
     except cluster_rest.UnavailableError as error:
         if given["only_degraded"]:  # the restart may fix it
             return {"changed": False, "steps": [], "left": []}
@@ -159,21 +159,21 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
             return {"changed": True, "steps": [f"all declared objects, once RabbitMQ runs ({error})"], "left": []}
         raise Failed(str(error)) from error
     member = dict(zip(client.urls, client.members))[url]
-    changes = remaining = planned(client, member, given)
+    changes = remaining = build_plan(client, member, given)
     steps = list(changes.words)
     for _ in range(0 if check else ATTEMPTS):
-        if not remaining.due:
+        if not remaining.has_changes:
             break
-        with contextlib.suppress(Unsure):  # the next read shows what was applied
-            rules.carry_out(client, member, remaining)
-        remaining = planned(client, member, given)
+        with contextlib.suppress(OutcomeUnknown):  # the next read shows what was applied
+            rules.apply_plan(client, member, remaining)
+        remaining = build_plan(client, member, given)
         steps += remaining.words  # such as a queue whose only consumer was a shovel that was just deleted
-    if remaining.due and not check:
+    if remaining.has_changes and not check:
         pending = "; ".join(remaining.words[:10]) or f"global parameter {rules.LEDGER}"
         raise Failed(f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log on {member}")
     difference = {"before": "\n".join([*changes.before, ""]), "after": "\n".join([*changes.after, ""])}
     return {
-        "changed": changes.due,
+        "changed": changes.has_changes,
         "steps": list(dict.fromkeys(steps)),
         "left": changes.left + remaining.spared,
         "diff": difference,

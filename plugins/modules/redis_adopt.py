@@ -75,10 +75,10 @@ def main() -> None:
         module.exit_json(changed=True)
     data_dir = Path(params["data_dir"])
     try:
-        server = adopt.Server.of(data.settings(adopt.CONFIGURATION))
-        if member.read_units([params["unit"]])[0].runs:
-            adopt.save(server, params["unit"], adopt.size(params["maxmemory"]), data_dir.parent)
-        key_count = adopt.take(server, data_dir)
+        server = adopt.Server.from_settings(data.read_settings(adopt.CONFIGURATION))
+        if member.read_units([params["unit"]])[0].is_running:
+            adopt.save_and_stop(server, params["unit"], adopt.parse_size(params["maxmemory"]), data_dir.parent)
+        key_count = adopt.import_snapshot(server, data_dir)
     except (Failed, OSError) as error:
         module.fail_json(msg=f"redis: {error}")
     module.exit_json(changed=True, taken=key_count)

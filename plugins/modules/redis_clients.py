@@ -51,7 +51,7 @@ connections:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.connections import gone
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.connections import wait_until_closed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import clients as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
@@ -68,10 +68,12 @@ def main() -> None:
     )
     params = module.params
     try:
-        since = {user: rules.seconds(cutoff) for user, cutoff in params["since"].items()}
+        since = {user: rules.parse_timestamp(cutoff) for user, cutoff in params["since"].items()}
     except Failed as error:
         module.fail_json(msg=str(error))
-    gone(module, lambda: rules.look(params["members"], cluster.access(params), since))
+    wait_until_closed(
+        module, lambda: rules.list_old_connections(params["members"], cluster.access_from_params(params), since)
+    )
 
 
 if __name__ == "__main__":

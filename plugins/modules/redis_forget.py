@@ -87,7 +87,7 @@ def main() -> None:
 
     def removal_problem() -> str:
         try:
-            rules.check_leave(cluster.look(params), name)
+            rules.check_removable(cluster.query_from_params(params), name)
         except Failed as error:
             return str(error)
         return ""
@@ -96,12 +96,12 @@ def main() -> None:
     if reason and not module.check_mode:
         module.fail_json(msg=f"redis: {reason}")
     try:
-        reading = cluster.look(params)
+        reading = cluster.query_from_params(params)
         if module.check_mode:
-            stale = rules.remembered(reading, name, address)
+            stale = rules.stale_sentinels(reading, name, address)
         else:
-            stale = rules.forget(reading, name, address, params["cluster"], cluster.access(params))
-        leader = reading.named(cluster.primary(reading))
+            stale = rules.reset_sentinels(reading, name, address, params["cluster"], cluster.access_from_params(params))
+        leader = reading.name_of(cluster.live_primary(reading))
     except Failed as error:
         module.fail_json(msg=f"redis: {error}")
     members = sorted(other for other in params["members"] if other != name)

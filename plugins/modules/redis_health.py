@@ -69,25 +69,25 @@ def check(params: dict[str, Any]) -> list[str]:
     """Return the cluster's problems."""
     if params["topology"] == "cluster":
         return check_shards(params)
-    reading = cluster.look(params)
-    problems = rules.judge(reading)
+    reading = cluster.query_from_params(params)
+    problems = rules.find_problems(reading)
     try:
-        address = rules.discover(params["sentinels"], params["cluster"], cluster.access(params))
-        problems += rules.probe(reading, params["name"], address, cluster.access(params, 10))
+        address = rules.discover(params["sentinels"], params["cluster"], cluster.access_from_params(params))
+        problems += rules.probe(reading, params["name"], address, cluster.access_from_params(params, 10))
     except Failed as error:
         problems.append(str(error))
     endpoints = {**{f"the server of {name}": address for name, address in params["members"].items()}}
     endpoints.update({f"the Sentinel of {name}": address for name, address in params["sentinels"].items()})
-    return problems + rules.strangers(endpoints, cluster.access(params))
+    return problems + rules.check_authentication(endpoints, cluster.access_from_params(params))
 
 
 def check_shards(params: dict[str, Any]) -> list[str]:
     """Return the problems of a Redis Cluster."""
-    reading = shards.look(params)
+    reading = shards.query_from_params(params)
     servers = {f"the server of {name}": address for name, address in params["members"].items()}
-    problems = shards.judge(reading, params["replicas"])
-    problems += shards.probe(reading, params["name"], cluster.access(params, 10))
-    return problems + rules.strangers(servers, cluster.access(params))
+    problems = shards.find_problems(reading, params["replicas"])
+    problems += shards.probe(reading, params["name"], cluster.access_from_params(params, 10))
+    return problems + rules.check_authentication(servers, cluster.access_from_params(params))
 
 
 def main() -> None:
@@ -104,10 +104,10 @@ def main() -> None:
     if problems:
         module.fail_json(msg="redis: " + "; ".join(problems), problems=problems)
     if params["topology"] == "cluster":
-        primaries = ", ".join(node.name for node in shards.look(params).leading)
+        primaries = ", ".join(node.name for node in shards.query_from_params(params).primaries)
     else:
-        reading = cluster.look(params)
-        primaries = reading.named(cluster.primary(reading))
+        reading = cluster.query_from_params(params)
+        primaries = reading.name_of(cluster.live_primary(reading))
     module.exit_json(changed=False, problems=[], primary=primaries)
 
 

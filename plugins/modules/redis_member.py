@@ -100,80 +100,85 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as rules
 
 
-def enter(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def prepare_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Determine the host's membership status, and write the missing files."""
     if params["topology"] == "cluster":
-        return enter_shards(params, check=check)
-    reading = cluster.look(params)
-    access = cluster.access(params)
+        return prepare_shard_member(params, check=check)
+    reading = cluster.query_from_params(params)
+    access = cluster.access_from_params(params)
     units = member.read_units([params["units"][component] for component in ("server", "sentinel")])
-    running = {component: unit.runs for component, unit in zip(("server", "sentinel"), units)}
+    running = {component: unit.is_running for component, unit in zip(("server", "sentinel"), units)}
     directories = {component: Path(path) for component, path in params["directories"].items()}
     has_data = rules.has_data(directories["server"])
     states = {
-        component: rules.answers(access, params["here"][component], runs=running[component])
+        component: rules.login_state(access, params["here"][component], runs=running[component])
         for component in directories
     }
-    status = rules.UNFORMED if params["anew"] else rules.standing(reading, params["name"], has_data=has_data)
-    files = rules.seeds(
+    status = rules.UNFORMED if params["anew"] else rules.membership_status(reading, params["name"], has_data=has_data)
+    files = rules.initial_files(
         status,
         reading,
         own=params["members"][params["name"]],
-        watch=rules.watch(params),
+        watch=rules.monitor_from_params(params),
         **directories,
         texts={
-            component: users.file(users.of(params["users"], sentinel=component == "sentinel"))
+            component: users.render_acl_file(users.from_params(params["users"], sentinel=component == "sentinel"))
             for component in directories
         },
         states=states,
         primary=params["members"][params["primary"]] if params["primary"] else "",
     )
-    monitored = rules.watched(directories["sentinel"] / rules.SENTINEL, params["cluster"])
+    monitored = rules.monitored_primary(directories["sentinel"] / rules.SENTINEL, params["cluster"])
     reachable = states["server"] == "yes" and not params["anew"]
-    converted = not check and reachable and rules.keep(access, params["here"]["server"], data.settings())
+    converted = (
+        not check and reachable and rules.switch_persistence(access, params["here"]["server"], data.read_settings())
+    )
     if not check:
-        rules.write(files, params["owner"])
+        rules.write_files(files, params["owner"])
     changed = {
         component for component, directory in directories.items() if any(path.parent == directory for path in files)
     }
     return {
         "changed": bool(files) or converted,
         "standing": status,
-        "candidate": reading.named(rules.candidate(reading, monitored)),
-        "primary": reading.named(cluster.primary(reading)),
-        "written": rules.names(list(files)),
+        "candidate": reading.name_of(rules.initial_primary(reading, monitored)),
+        "primary": reading.name_of(cluster.live_primary(reading)),
+        "written": rules.sorted_paths(list(files)),
         "effects": {params["units"][component]: "restart" for component in sorted(changed)},
         "pending": False,
     }
 
 
-def enter_shards(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def prepare_shard_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Prepare a Redis Cluster node. Raises Failed if these members cannot form a cluster."""
-    reading = shards.look(params)
+    reading = shards.query_from_params(params)
     unit = params["units"]["server"]
     directory = Path(params["directories"]["server"])
     has_data = rules.has_data(directory)
-    access, local_address = cluster.access(params), params["here"]["server"]
-    state = rules.answers(access, local_address, runs=member.read_units([unit])[0].runs)
-    any_reachable = bool(reading.living) and not params["anew"]
-    status = rules.shard_standing(has_data=has_data, answered=any_reachable)
-    bootstrapping = not has_data and not reading.leading
-    candidate = shards.founders(params["zones"], params["replicas"])[0] if bootstrapping else ""
-    files = rules.shard_seeds(
+    access, local_address = cluster.access_from_params(params), params["here"]["server"]
+    state = rules.login_state(access, local_address, runs=member.read_units([unit])[0].is_running)
+    any_reachable = bool(reading.reachable) and not params["anew"]
+    status = rules.shard_membership_status(has_data=has_data, answered=any_reachable)
+    bootstrapping = not has_data and not reading.primaries
+    candidate = shards.initial_primaries(params["zones"], params["replicas"])[0] if bootstrapping else ""
+    files = rules.initial_shard_files(
         status,
         directory,
         own=params["members"][params["name"]],
-        text=users.file(users.of(params["users"])),
+        text=users.render_acl_file(users.from_params(params["users"])),
         state=state,
         primary=params["primary"],
     )
     converted = (
-        not check and state == "yes" and not params["anew"] and rules.keep(access, local_address, data.settings())
+        not check
+        and state == "yes"
+        and not params["anew"]
+        and rules.switch_persistence(access, local_address, data.read_settings())
     )
     if not check:
-        rules.write(files, params["owner"])
+        rules.write_files(files, params["owner"])
     try:
-        pending = bool(files or shards.steps(reading, params["replicas"]) or shards.unsettled(reading))
+        pending = bool(files or shards.next_steps(reading, params["replicas"]) or shards.convergence_problems(reading))
     except Failed:
         pending = True
     return {
@@ -181,7 +186,7 @@ def enter_shards(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
         "standing": status,
         "candidate": candidate,
         "primary": "",
-        "written": rules.names(list(files)),
+        "written": rules.sorted_paths(list(files)),
         "effects": {unit: "restart"} if files else {},
         "pending": pending,
     }
@@ -203,7 +208,7 @@ def main() -> None:
     )
     try:
         queried = not module.check_mode or Path(module.params["ca"]).exists()
-        module.exit_json(asked=queried, **enter(module.params, check=module.check_mode))
+        module.exit_json(asked=queried, **prepare_member(module.params, check=module.check_mode))
     except Failed as error:
         module.fail_json(msg=str(error))
 

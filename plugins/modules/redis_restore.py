@@ -120,7 +120,7 @@ EXAMPLES = r"""
   holdfast.platform.redis_restore:
     state: prepared
     settings: /etc/holdfast/backup/redis/settings.json
-    copy: "{{ __redis_chosen.chosen }}"
+    copy: "{{ __redis_selected.chosen }}"
     data_dir: /var/lib/redis/holdfast
     address: 10.77.1.11:6379
     primary: 10.77.1.11:6379
@@ -157,32 +157,32 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import hold, restoring
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.tried import insist, room
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import hold, restore_lock
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import check_free_space, require
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import data, member, snapshot
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import restore as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 
 #: Free space that a member needs in addition to its data, in bytes.
-SPARE = 64 * 1024 * 1024
+HEADROOM = 64 * 1024 * 1024
 
 
-def chosen(params: dict[str, Any]) -> tuple[restic.Settings, restic.Copy]:
+def load_backup(params: dict[str, Any]) -> tuple[restic.Settings, restic.StoredBackup]:
     """Load the backup settings and the selected backup."""
-    return restic.load(params["settings"]), restic.Copy.of(params["copy"])
+    return restic.load(params["settings"]), restic.StoredBackup.of(params["copy"])
 
 
-def planned(params: dict[str, Any]) -> dict[str, Any]:
+def plan_restore(params: dict[str, Any]) -> dict[str, Any]:
     """Plan the role of each member. Raises Failed and BackupError."""
-    manifest = restic.described(*chosen(params))
+    manifest = restic.read_manifest(*load_backup(params))
     summary = manifest["figures"]
     sizes = {name: file["bytes"] for name, file in manifest["files"].items()}
     if params["zones"]:
         members = {name: params["zones"][name] for name in params["members"]}
-        roles = rules.layout(summary, members, params["replicas"], params["token"])
-        with_shard_ids = rules.knows_shards(run(["redis-server", "--version"]).out)
+        roles = rules.assign_roles(summary, members, params["replicas"], params["token"])
+        with_shard_ids = rules.supports_shard_ids(run(["redis-server", "--version"]).out)
         plan = {
             name: {
                 "file": role.file,
@@ -207,42 +207,44 @@ def planned(params: dict[str, Any]) -> dict[str, Any]:
     return {"figures": summary, "plan": plan, "leaders": sorted(name for name in plan if plan[name]["file"])}
 
 
-def prepared(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
+def stage_data(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
     """Run the preflight checks, then stage the restored data. Raises Failed and BackupError."""
-    settings, backup = chosen(params)
+    settings, backup = load_backup(params)
     download_dir = settings.home / "restore" / f"{backup.id}-{Path(params['file']).stem}"
-    result: dict[str, Any] = {"count": 0, "place": str(plan.prepared)}
+    result: dict[str, Any] = {"count": 0, "place": str(plan.staging_dir)}
 
     def check_backup() -> list[str]:
         if not params["file"]:
             return []
-        if not (download_dir / restic.MANIFEST).exists() and (no_space := room(settings.home, params["size"] + SPARE)):
+        if not (download_dir / restic.MANIFEST).exists() and (
+            no_space := check_free_space(settings.home, params["size"] + HEADROOM)
+        ):
             return no_space  # a full disk would stop the running member
         try:
             result["figures"] = restic.fetch(settings, backup, download_dir, params["file"])["figures"]
         except restic.BackupError as error:
             return [str(error)]
-        result["count"] = snapshot.keys(run(["redis-check-rdb", str(download_dir / params["file"])]).out)
+        result["count"] = snapshot.parse_key_count(run(["redis-check-rdb", str(download_dir / params["file"])]).out)
         return []
 
-    insist(
+    require(
         "restore of redis",
-        lambda: rules.immovable(plan),
+        lambda: rules.move_problems(plan),
         check_backup,
-        lambda: room(plan.data.parent, 2 * params["size"] + SPARE),
+        lambda: check_free_space(plan.data.parent, 2 * params["size"] + HEADROOM),
     )
     file = download_dir / params["file"] if params["file"] else None
-    rules.prepare(plan, file, params["owner"], data.settings(), params["nodes"])
+    rules.prepare(plan, file, params["owner"], data.read_settings(), params["nodes"])
     return result
 
 
-def act(params: dict[str, Any]) -> dict[str, Any]:
+def run_step(params: dict[str, Any]) -> dict[str, Any]:
     """Run a step that changes the member. Raises Failed and BackupError."""
     plan = rules.Plan(Path(params["data_dir"]), params["token"])
     if params["state"] == "prepared":
-        return prepared(params, plan)
-    if plan.prepared.exists() and not (plan.prepared / member.SERVER).exists():
-        raise Failed(f"{plan.prepared} is incomplete: redis_member has not written its files; nothing was changed")
+        return stage_data(params, plan)
+    if plan.staging_dir.exists() and not (plan.staging_dir / member.SERVER).exists():
+        raise Failed(f"{plan.staging_dir} is incomplete: redis_member has not written its files; nothing was changed")
     hold("redis", params["units"])
     for unit in params["units"]:
         run(["systemctl", "stop", "--", unit])
@@ -250,10 +252,10 @@ def act(params: dict[str, Any]) -> dict[str, Any]:
     return {}
 
 
-def counted(params: dict[str, Any]) -> dict[str, Any]:
+def verify_key_count(params: dict[str, Any]) -> dict[str, Any]:
     """Verify that the server loaded every key of the backup. Raises Failed."""
     with Access(params["ca"], params["user"], params["passwords"]).client(params["address"]) as client:
-        mismatch = rules.lacking(client.call("INFO", "persistence"), params["count"])
+        mismatch = rules.key_count_problem(client.call("INFO", "persistence"), params["count"])
     if mismatch:
         previous_dir = f"{params['data_dir']}.before-{params['token']}"
         raise Failed(
@@ -295,11 +297,13 @@ def main() -> None:
     params = module.params
     try:
         if params["state"] in ("planned", "counted"):
-            module.exit_json(changed=False, **(planned if params["state"] == "planned" else counted)(params))
+            module.exit_json(
+                changed=False, **(plan_restore if params["state"] == "planned" else verify_key_count)(params)
+            )
         if module.check_mode:
             module.exit_json(changed=True)
-        with restoring("redis"):
-            module.exit_json(changed=True, **act(params))
+        with restore_lock("redis"):
+            module.exit_json(changed=True, **run_step(params))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=f"redis: {error}")
 

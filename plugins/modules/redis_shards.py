@@ -81,48 +81,48 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import shards as rules
 
-PAUSE = 0.5
+POLL_INTERVAL = 0.5
 
 
-def form(params: dict[str, Any], done: list[str], *, check: bool) -> None:
+def reconcile(params: dict[str, Any], done: list[str], *, check: bool) -> None:
     """Apply one kind of step at a time until the cluster converges, appending each to `done`. Raises Failed."""
-    access = cluster.access(params)
+    access = cluster.access_from_params(params)
     deadline = time.monotonic() + params["timeout"]
     while True:
-        reading = rules.look(params)
+        reading = rules.query_from_params(params)
         reason = ""
         try:
-            planned = rules.steps(reading, params["replicas"])
+            planned = rules.next_steps(reading, params["replicas"])
             if not check:
-                rules.carry_out(reading, planned, access)
+                rules.apply_steps(reading, planned, access)
             done += [step.text for step in planned if step.text not in done]
         except Failed as error:
             if check:
                 done.append(f"the remaining steps, once the members are running ({error})")
             planned, reason = [], str(error)  # the problem may resolve itself
-        waiting = [reason] if reason else rules.unsettled(reading)
+        waiting = [reason] if reason else rules.convergence_problems(reading)
         if check or (not planned and not waiting):
             return
         if time.monotonic() > deadline:
             raise Failed(f"the shards are not healthy after {params['timeout']} s: {'; '.join(waiting)}")
-        time.sleep(PAUSE)
+        time.sleep(POLL_INTERVAL)
 
 
 def forget(params: dict[str, Any], done: list[str], *, check: bool) -> None:
     """Make the other nodes forget a member as soon as its slots have failed over. Raises Failed."""
-    access = cluster.access(params)
+    access = cluster.access_from_params(params)
     deadline = time.monotonic() + params["timeout"]
     while True:
-        reading = rules.look(params)
+        reading = rules.query_from_params(params)
         try:
-            planned = rules.forgets(reading, params["name"], params["address"])
+            planned = rules.plan_removal(reading, params["name"], params["address"])
         except Failed:
             if check or time.monotonic() > deadline:
                 raise
             time.sleep(1)
             continue
         if not check:
-            rules.carry_out(reading, planned, access)
+            rules.apply_steps(reading, planned, access)
         done += [step.text for step in planned]
         return
 
@@ -140,15 +140,15 @@ def main() -> None:
     )
     params, steps = module.params, list[str]()
     try:
-        (form if params["state"] == "formed" else forget)(params, steps, check=module.check_mode)
-        reading = rules.look(params)
+        (reconcile if params["state"] == "formed" else forget)(params, steps, check=module.check_mode)
+        reading = rules.query_from_params(params)
     except Failed as error:
         module.fail_json(msg=f"redis: {error}", steps=steps)
     module.exit_json(
         changed=bool(steps),
         steps=steps,
-        primaries={node.name: rules.told(node.slots) for node in reading.leading},
-        members=[node.name for node in reading.living if params["state"] == "formed" or node.name != params["name"]],
+        primaries={node.name: rules.format_slots(node.slots) for node in reading.primaries},
+        members=[node.name for node in reading.reachable if params["state"] == "formed" or node.name != params["name"]],
     )
 
 

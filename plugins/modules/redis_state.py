@@ -71,25 +71,28 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import st
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Refused, Unreachable
 
 #: A function that plans changes from the live state, and a function that applies the plan.
-Part = tuple[Callable[[Client], users.Plan], Callable[[Client, users.Plan], None]]
+Reconciler = tuple[Callable[[Client], users.Plan], Callable[[Client, users.Plan], None]]
 
 
 def reconcile(given: dict[str, Any], *, check: bool) -> list[str]:
     """Apply the pending changes and return their descriptions. Raises Failed."""
     uses_sentinel = given["topology"] == "sentinel"
-    reading = cluster.look(given) if uses_sentinel else cluster.Reading({}, {})
-    access = cluster.access(given, 10)
+    reading = cluster.query_from_params(given) if uses_sentinel else cluster.ClusterView({}, {})
+    access = cluster.access_from_params(given, 10)
     sentinel_file = Path(given["directories"]["sentinel"]) / member.SENTINEL
-    reconcilers: dict[str, list[Part]] = {
+    reconcilers: dict[str, list[Reconciler]] = {
         "server": [
-            (lambda c: users.look(c, users.of(given["users"])), users.carry_out),
-            (lambda c: rules.look_settings(c, given["settings"]), rules.carry_out),
+            (lambda c: users.diff_users(c, users.from_params(given["users"])), users.apply_plan),
+            (lambda c: rules.diff_settings(c, given["settings"]), rules.apply_plan),
         ],
     }
     if uses_sentinel:
         reconcilers["sentinel"] = [
-            (lambda c: users.look(c, users.of(given["users"], sentinel=True)), users.carry_out),
-            (lambda c: rules.look_watching(c, member.watch(given), sentinel_file, reading), rules.carry_out),
+            (lambda c: users.diff_users(c, users.from_params(given["users"], sentinel=True)), users.apply_plan),
+            (
+                lambda c: rules.diff_monitoring(c, member.monitor_from_params(given), sentinel_file, reading),
+                rules.apply_plan,
+            ),
         ]
     steps: list[str] = []
     for component, pairs in reconcilers.items():
@@ -107,12 +110,12 @@ def reconcile(given: dict[str, Any], *, check: bool) -> list[str]:
     return steps
 
 
-def unsettled(params: dict[str, Any]) -> str:
+def readiness_problem(params: dict[str, Any]) -> str:
     """Return why the member is not in service yet, or an empty string."""
     if params["topology"] == "sentinel":
-        return rules.unsettled(cluster.look(params), params["name"])
-    reading = shards.look(params)
-    return shards.unfit(reading, reading.nodes[params["name"]])
+        return rules.readiness_problem(cluster.query_from_params(params), params["name"])
+    reading = shards.query_from_params(params)
+    return shards.member_problem(reading, reading.nodes[params["name"]])
 
 
 def main() -> None:
@@ -128,13 +131,13 @@ def main() -> None:
     try:
         steps = reconcile(params, check=module.check_mode)
         if not module.check_mode:
-            reason = until(lambda: unsettled(params), params["timeout"])
+            reason = until(lambda: readiness_problem(params), params["timeout"])
             if reason:
                 module.fail_json(msg=f"redis: not in service after {params['timeout']} s: {reason}", steps=steps)
         leader = ""
         if params["topology"] == "sentinel":
-            reading = cluster.look(params)
-            leader = reading.named(cluster.primary(reading))
+            reading = cluster.query_from_params(params)
+            leader = reading.name_of(cluster.live_primary(reading))
     except Failed as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=bool(steps), steps=steps, primary=leader)

@@ -114,24 +114,27 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.founding import older, uncopied
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import withheld
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import directory
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic as rules
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import directory
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic as rules
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.bootstrap import (
+    needs_initial_backup,
+    previous_cluster_losses,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-NOTHING: dict[str, Any] = {"repositories": {}, "bytes": 0, "figures": {}}
+EMPTY_RESULT: dict[str, Any] = {"repositories": {}, "bytes": 0, "figures": {}}
 
 
-def make(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
+def take_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Take a backup now."""
     initial = module.params["state"] == "begun"
     if module.check_mode:
-        return {"changed": True, **NOTHING}
+        return {"changed": True, **EMPTY_RESULT}
     report = rules.backup(settings, demanded=not initial)
     if report is None:
-        return {"changed": False, **NOTHING}
-    errors = rules.complaints(report)
+        return {"changed": False, **EMPTY_RESULT}
+    errors = rules.repository_errors(report)
     if len(errors) == len(settings.repositories) or (errors and not initial):
         raise rules.BackupError("; ".join(errors))
     for error in errors:
@@ -140,16 +143,18 @@ def make(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     return {"changed": True, "repositories": report["repositories"], "bytes": report["bytes"], "figures": statistics}
 
 
-def begin(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
+def take_initial_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Take the initial backup if a repository needs one."""
-    if not uncopied(settings, rules.all_copies(settings), module.params["give_up"]):
-        return {"changed": False, **NOTHING}
-    return make(module, settings)
+    if not needs_initial_backup(settings, rules.list_all_backups(settings), module.params["give_up"]):
+        return {"changed": False, **EMPTY_RESULT}
+    return take_backup(module, settings)
 
 
-def stay_vacant(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
+def assert_no_backups(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Fail if a new cluster would replace a previous one."""
-    problems = withheld(older(settings, rules.all_copies(settings)), module.params["give_up"])
+    problems = unconfirmed(
+        previous_cluster_losses(settings, rules.list_all_backups(settings)), module.params["give_up"]
+    )
     if problems:
         module.fail_json(msg=f"{settings.service} was not bootstrapped: {'; and '.join(problems)}", problems=problems)
     return {"changed": False, "problems": []}
@@ -158,19 +163,19 @@ def stay_vacant(module: AnsibleModule, settings: rules.Settings) -> dict[str, An
 def verify(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Fail unless every repository has a recent backup."""
     since = Path(module.params["settings"]).stat().st_mtime
-    problems = rules.judge(settings, rules.all_copies(settings), since=since, now=time.time())
+    problems = rules.find_problems(settings, rules.list_all_backups(settings), since=since, now=time.time())
     if problems:
         module.fail_json(msg=f"backup of {settings.service}: {'; '.join(problems)}", problems=problems)
     return {"changed": False, "problems": []}
 
 
-def choose(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
+def select_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Select the requested backup. An unreadable repository is tolerated if another one has the backup."""
-    listings = rules.all_copies(settings)
+    listings = rules.list_all_backups(settings)
     problems = [f"repository {name}: {listing}" for name, listing in listings.items() if isinstance(listing, str)]
     try:
         snapshot = rules.choose(
-            [snapshot for snapshots in listings.values() for snapshot in snapshots if isinstance(snapshot, rules.Copy)],
+            [snapshot for snapshots in listings.values() for snapshot in snapshots if isinstance(snapshot, rules.StoredBackup)],
             module.params["copy"],
         )  # fmt: skip
     except rules.BackupError as error:
@@ -178,22 +183,22 @@ def choose(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     return {"changed": False, "chosen": asdict(snapshot), "problems": problems}
 
 
-def bring_back(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
+def restore_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Replace a directory with a backup."""
-    selection, kept = choose(module, settings), ""
+    selection, kept = select_backup(module, settings), ""
     if not module.check_mode:
         destination, unit = Path(module.params["directory"]), module.params["unit"]
-        kept = directory.bring_back(settings, rules.Copy.of(selection["chosen"]), destination, unit)
+        kept = directory.restore_directory(settings, rules.StoredBackup.of(selection["chosen"]), destination, unit)
     return {**selection, "changed": True, "kept": kept}
 
 
-ACTS = {
-    "made": make,
-    "begun": begin,
-    "vacant": stay_vacant,
+HANDLERS = {
+    "made": take_backup,
+    "begun": take_initial_backup,
+    "vacant": assert_no_backups,
     "verified": verify,
-    "chosen": choose,
-    "fetched": bring_back,
+    "chosen": select_backup,
+    "fetched": restore_backup,
 }
 
 
@@ -201,7 +206,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "settings": {"type": "path", "required": True},
-            "state": {"type": "str", "choices": list(ACTS), "required": True},
+            "state": {"type": "str", "choices": list(HANDLERS), "required": True},
             "give_up": {"type": "list", "elements": "str", "default": []},
             "copy": {"type": "str", "default": ""},
             "directory": {"type": "path"},
@@ -212,9 +217,9 @@ def main() -> None:
     )
     params = module.params
     if module.check_mode and params["state"] in ("begun", "vacant") and not Path(params["settings"]).exists():
-        module.exit_json(changed=False, **NOTHING, problems=[])  # nothing is installed on this host yet
+        module.exit_json(changed=False, **EMPTY_RESULT, problems=[])  # nothing is installed on this host yet
     try:
-        module.exit_json(**ACTS[params["state"]](module, rules.load(params["settings"])))
+        module.exit_json(**HANDLERS[params["state"]](module, rules.load(params["settings"])))
     except (rules.BackupError, Failed) as error:
         module.fail_json(msg=str(error))
 

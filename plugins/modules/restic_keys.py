@@ -60,7 +60,7 @@ RETURN = r"""#"""
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic, restic_keys
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic, restic_keys
 
 
 def main() -> None:
@@ -79,7 +79,7 @@ def main() -> None:
     )
     if module.params["payload"] is None:
         module.fail_json(msg="this module must be called through its action plugin")
-    desired = restic_keys.Wanted(**module.params["payload"])
+    desired = restic_keys.Passphrases(**module.params["payload"])
     changed = False
     problems: list[str] = []
     try:

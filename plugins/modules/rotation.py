@@ -199,8 +199,8 @@ def main() -> None:
         lease = fence.Lease(params["controller"], params["token"], time.time() + params["lease"])
         gone = None if params["take_over"] else frozenset(params["gone"])
         try:
-            fence.take(params["owner"], lease, gone=gone)
-        except fence.Held as other:
+            fence.acquire(params["owner"], lease, gone=gone)
+        except fence.LeaseHeld as other:
             module.fail_json(msg=str(other), holder=other.holder)
         except Failed as failure:
             module.fail_json(msg=str(failure))

@@ -79,7 +79,7 @@ RETURN = r"""#"""
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import sftp_login
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import sftp_login
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 

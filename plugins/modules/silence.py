@@ -93,10 +93,10 @@ from datetime import datetime, timezone
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    AbsentError,
     Client,
     FailedError,
     UnavailableError,
+    UnreachableError,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus import silences
 from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
@@ -126,16 +126,16 @@ def main() -> None:
     if not labels or not all(labels.values()):
         module.fail_json(msg="labels: empty; specify at least one, or all alerts would be silenced")
     try:
-        until = silences.end(params["duration"], datetime.now(timezone.utc))
+        until = silences.expiry_time(params["duration"], datetime.now(timezone.utc))
         client = Client(params["urls"], username=params["user"], password=params["password"], ca_path=params["ca"])
         url, existing = client.first("/api/v2/silences")
-        matching = silences.same(existing, labels)
+        matching = silences.find_matching(existing, labels)
         if params["state"] == "present":
-            if any(silences.lasts(item, until) for item in matching):
+            if any(silences.lasts_until(item, until) for item in matching):
                 module.exit_json(changed=False, ids=[], msg=f"alerts for {selector} are already silenced for that long")
             created = []
             if not module.check_mode:
-                body = silences.new(labels, until, params["author"], params["reason"] or "planned work")
+                body = silences.build_silence(labels, until, params["author"], params["reason"] or "planned work")
                 created = [client.request(url, "/api/v2/silences", method="POST", body=body)["silenceID"]]
             module.exit_json(
                 changed=True, ids=created, msg=f"silenced alerts for {selector} until {until:%Y-%m-%d %H:%M} UTC"
@@ -145,7 +145,7 @@ def main() -> None:
             client.request(url, f"/api/v2/silence/{item}", method="DELETE")
         message = f"expired the silence for {selector}" if expired else f"no silence found for {selector}"
         module.exit_json(changed=bool(expired), ids=expired, msg=message)
-    except (AbsentError, FailedError, UnavailableError) as error:
+    except (UnreachableError, FailedError, UnavailableError) as error:
         if params["needed"]:
             module.fail_json(msg=f"no silence was changed: {error}")
         module.exit_json(changed=False, ids=[], msg=f"alerts are not silenced: {error}")

@@ -87,7 +87,7 @@ known_hosts:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import settled, ssh_host_keys
+from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache, ssh_host_keys
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
@@ -105,12 +105,14 @@ def main() -> None:
         module.fail_json(msg="this module can only be called through its action plugin")
     try:
         result = ssh_host_keys.ensure(
-            module.params["state"], ssh_host_keys.Wanted(**module.params["generations"]), check=module.check_mode
+            module.params["state"], ssh_host_keys.Generations(**module.params["generations"]), check=module.check_mode
         )
     except Failed as failure:
         module.fail_json(msg=str(failure))
     if module.params["state"] == "present" and not (result["changed"] or module.check_mode):
-        settled.leave(module.params["mark"], result, [ssh_host_keys.SSHD, *result["files"]], ssh_host_keys.RESTS_ON)
+        result_cache.save(
+            module.params["mark"], result, [ssh_host_keys.SSHD, *result["files"]], ssh_host_keys.CACHE_DEPENDENCIES
+        )
     module.exit_json(**result)
 
 

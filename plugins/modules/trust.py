@@ -93,8 +93,10 @@ def main() -> None:
     )
     if module.params["payload"] is None:
         module.fail_json(msg="this module can only be called by its action plugin")
-    request = trust.Question.of(module.params["payload"])
-    run_check = {"accepted": trust.accepted, "served": trust.served, "refused": trust.refused}[module.params["state"]]
+    request = trust.TrustCheck.of(module.params["payload"])
+    run_check = {"accepted": trust.check_accepted, "served": trust.check_served, "refused": trust.check_rejected}[
+        module.params["state"]
+    ]
     try:
         problems = run_check(request)
     except Failed as failure:

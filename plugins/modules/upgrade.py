@@ -118,38 +118,38 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import pac
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def read(params: Mapping[str, Any], *, check: bool) -> cluster_upgrade.Due:
+def read(params: Mapping[str, Any], *, check: bool) -> cluster_upgrade.Pending:
     """Read the pending work from the host. check: the package lists were not updated beforehand. Raises Failed."""
-    read_pending = cluster_upgrade.foresee if check else cluster_upgrade.read
+    read_pending = cluster_upgrade.preview if check else cluster_upgrade.read
     pending = read_pending(params["packages"], params["units"])
     if not params["stops"]:
         return pending
     # A stopped unit may be left over from an upgrade that was interrupted before the restart.
-    stopped = {unit.name for unit in member.read_units(sorted(set(params["packages"].values()))) if not unit.runs}
+    stopped = {unit.name for unit in member.read_units(sorted(set(params["packages"].values()))) if not unit.is_running}
     return replace(pending, units=[unit for unit in params["units"] if unit in {*pending.units, *stopped}])
 
 
-def renew(params: Mapping[str, Any], due: cluster_upgrade.Due) -> None:
+def install_and_restart(params: Mapping[str, Any], due: cluster_upgrade.Pending) -> None:
     """Install the pending packages and restart their units. Raises Failed."""
     if due.packages:
         for unit in reversed(due.units if params["stops"] else ()):
-            member.carry_out(member.Step("stop", unit), params["timeout"])
+            member.apply_step(member.Step("stop", unit), params["timeout"])
         cluster_upgrade.install(due.packages)
     for unit in due.units:
-        member.carry_out(member.Step("restart", unit), params["timeout"])
-    member.insist(member.read_units(params["units"]))
+        member.apply_step(member.Step("restart", unit), params["timeout"])
+    member.require_running(member.read_units(params["units"]))
 
 
-def upgrade(params: Mapping[str, Any], due: cluster_upgrade.Due) -> str:
+def upgrade(params: Mapping[str, Any], due: cluster_upgrade.Pending) -> str:
     """Upgrade the member under the guard. Returns the new leader, if any."""
     if not params["guard"]:
-        renew(params, due)
+        install_and_restart(params, due)
         return ""
     adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
     request = cluster_guard.Stop(
         params["guard"]["name"], leader=bool(set(due.units) & adapter.units), timeout=params["timeout"]
     )
-    return cluster_guard.stop(adapter, lock, request, lambda: renew(params, due))
+    return cluster_guard.stop(adapter, lock, request, lambda: install_and_restart(params, due))
 
 
 def main() -> None:
@@ -175,13 +175,13 @@ def main() -> None:
             else:
                 pending = read(params, check=True)
             guard = params["guard"]
-            extra["leads"] = bool(guard) and guard_options.adapter(guard).load().leads(guard["name"])
+            extra["leads"] = bool(guard) and guard_options.adapter(guard).load().is_leader(guard["name"])
             changed = False
         else:
             pending = read(params, check=module.check_mode)
             changed = bool(pending.packages or pending.units)
             if changed and module.check_mode:
-                guard_options.foresee(module, params["guard"])
+                guard_options.warn_if_refused(module, params["guard"])
             extra["successor"] = upgrade(params, pending) if changed and not module.check_mode else ""
     except cluster_guard.Refused as refusal:
         refusals.fail(module, params["service"], refusal)

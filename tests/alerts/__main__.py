@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from threading import Event
 from typing import Any
 
-from tests.lab.machine import LabError, say
+from tests.lab.machine import LabError, log_progress
 from tests.lab.running import RunningLab, running
 from tests.waiting import eventually
 
@@ -23,13 +23,13 @@ from .faults import ROUNDS, Fault
 from .pager import Pager, listening
 
 #: Timeouts in seconds: from the end of a rule's `for` to the notification, and from the repair to the resolved one.
-DUE, CLEAR = 45, 120
+FIRING_TIMEOUT, RESOLVE_TIMEOUT = 45, 120
 
 #: Set when a signal interrupts the test.
 STOPPED = Event()
 
 
-def prove(lab: RunningLab, pager: Pager, fault: Fault, rule: Mapping[str, Any]) -> str:
+def check_alert(lab: RunningLab, pager: Pager, fault: Fault, rule: Mapping[str, Any]) -> str:
     """Inject a fault, repair it once the pager is notified, and wait for the alert to resolve. Returns a report line.
 
     Raises AssertionError if either notification does not arrive in time.
@@ -38,27 +38,29 @@ def prove(lab: RunningLab, pager: Pager, fault: Fault, rule: Mapping[str, Any]) 
     def notification(status: str, since: float) -> Mapping[str, Any] | None:
         if STOPPED.is_set():
             raise KeyboardInterrupt
-        received = pager.heard(fault.alert, **fault.labels)
+        received = pager.notifications(fault.alert, **fault.labels)
         return next((alert for alert in received if alert["status"] == status and alert["at"] >= since), None)
 
-    before = pager.heard(fault.alert, **fault.labels)
+    before = pager.notifications(fault.alert, **fault.labels)
     assert not before or before[-1]["status"] == "resolved", f"{fault.alert} is firing before the fault was injected"
     delay = rules.seconds(rule.get("for", ""))
     started = time.time()
     try:
         fault.make(lab, pager)
-        timeout = delay + fault.takes + DUE
+        timeout = delay + fault.takes + FIRING_TIMEOUT
         firing = eventually(lambda: notification("firing", started), timeout, f"the pager is notified of {fault.alert}")
     finally:
         fault.heal(lab, pager)
     repaired = time.time()
-    resolved = eventually(lambda: notification("resolved", started), fault.lasts + CLEAR, f"{fault.alert} is resolved")
+    resolved = eventually(
+        lambda: notification("resolved", started), fault.lasts + RESOLVE_TIMEOUT, f"{fault.alert} is resolved"
+    )
     to_firing, to_resolved = firing["at"] - started, max(0, resolved["at"] - repaired)
     line = (
         f"{fault.alert:<22}{delay:>5}{to_firing:>8.0f}{to_resolved:>11.0f}  "
         f"{fault.what}: {firing['annotations']['summary']}"
     )
-    say(line)
+    log_progress(line)
     return line
 
 
@@ -67,9 +69,9 @@ def attempt(
 ) -> tuple[bool, str]:
     """Test an alert, and return whether it passed and its report line."""
     try:
-        return True, prove(lab, pager, fault, rules_by_alert[fault.alert])
+        return True, check_alert(lab, pager, fault, rules_by_alert[fault.alert])
     except (AssertionError, LabError) as error:
-        say(f"{fault.alert}: {error}")
+        log_progress(f"{fault.alert}: {error}")
         return False, f"{fault.alert:<22}FAILED  {fault.what}: {error}"
 
 
@@ -86,9 +88,9 @@ def main(argv: Sequence[str] | None = None) -> int:
     except LabError as error:
         print(f"error: {error}", file=sys.stderr)
         return 2
-    groups = lab.evaluated("lookup('holdfast.platform.alert_rules')")
+    groups = lab.evaluate("lookup('holdfast.platform.alert_rules')")
     if arguments.most:
-        say(f"this test limits the `for` duration of all rules to {arguments.most}; real sites wait longer")
+        log_progress(f"this test limits the `for` duration of all rules to {arguments.most}; real sites wait longer")
         groups = rules.shortened(groups, arguments.most)
         rules.apply(lab, groups)
     # Among rules with the same name, use the one that fires first.

@@ -15,7 +15,7 @@ from tests.lab.running import RunningLab
 
 from .pager import Pager
 
-Act = Callable[[RunningLab, Pager], object]
+Action = Callable[[RunningLab, Pager], object]
 
 
 @dataclass(frozen=True)
@@ -28,14 +28,14 @@ class Fault:
 
     alert: str
     what: str
-    make: Act
-    heal: Act
+    make: Action
+    heal: Action
     labels: Mapping[str, str] = field(default_factory=dict)
     takes: float = 0
     lasts: float = 0
 
 
-def on(hosts: str, command: str) -> Act:
+def on(hosts: str, command: str) -> Action:
     """Return an action that runs a shell command as root. hosts: space-separated host names."""
     return lambda lab, _: [lab.run(host, command, timeout=300) for host in hosts.split()]
 
@@ -45,7 +45,7 @@ def sql(statement: str) -> str:
     return f'cd /; runuser -u postgres -- psql -XAtqc "{statement}"'
 
 
-def on_postgresql(command: str, *, standbys: bool) -> Act:
+def on_postgresql(command: str, *, standbys: bool) -> Action:
     """Return an action that runs a shell command on the PostgreSQL standbys, or on the leader."""
 
     def act(lab: RunningLab, _: Pager) -> None:
@@ -56,7 +56,7 @@ def on_postgresql(command: str, *, standbys: bool) -> Act:
     return act
 
 
-def both(*actions: Act) -> Act:
+def in_sequence(*actions: Action) -> Action:
     return lambda lab, pager: [act(lab, pager) for act in actions]
 
 
@@ -76,17 +76,17 @@ REPLAY = "pgrep -f '^postgres: .*startup'"
 #: Writes 80 MB of WAL, which exceeds the allowed replication lag.
 WRITE = sql("SELECT count(pg_logical_emit_message(false, 'test', repeat('x', 1000000))) FROM generate_series(1, 80)")
 #: Blocks the Redis port for other hosts. The local exporter can still connect.
-CLOSE = (
+BLOCK_PORT = (
     "nft -f - <<< 'table inet closed { chain in { type filter hook input priority -300;"
     ' iifname != "lo" tcp dport 6379 drop; }; }'
     "'"
 )
-OPEN = "nft delete table inet closed"
+UNBLOCK_PORT = "nft delete table inet closed"
 FULL = "/srv/full"
 #: Contains the backup metrics on the host that made the latest PostgreSQL backups.
-COPIES = "/var/lib/holdfast/postgresql-backup"
+BACKUP_STATE = "/var/lib/holdfast/postgresql-backup"
 AGED = "/etc/holdfast/pki/aged"
-LOOK = "systemctl start holdfast-certificate-ends.service"
+REFRESH_EXPIRY_METRICS = "systemctl start holdfast-certificate-ends.service"
 
 DATA = "/mnt/data"
 
@@ -127,14 +127,14 @@ ROUNDS = (
         Fault(
             "EndpointDown",
             "a port is unreachable from other zones",
-            on("data-b1", CLOSE),
-            on("data-b1", OPEN),
+            on("data-b1", BLOCK_PORT),
+            on("data-b1", UNBLOCK_PORT),
             {"host": "data-b1", "service": "redis"},
         ),
         Fault(
             "ReplicaBehind",
             "the standbys stop replaying WAL",
-            both(on_postgresql(f"kill -STOP $({REPLAY})", standbys=True), on_postgresql(WRITE, standbys=False)),
+            in_sequence(on_postgresql(f"kill -STOP $({REPLAY})", standbys=True), on_postgresql(WRITE, standbys=False)),
             on_postgresql(f"kill -CONT $({REPLAY})", standbys=True),
         ),
         Fault(
@@ -150,9 +150,9 @@ ROUNDS = (
             on(
                 "data-a1",
                 f"set -e; mkdir {AGED}; openssl req -x509 -newkey ed25519 -nodes -subj /CN=aged -days 6"
-                f" -keyout {AGED}/aged.key -out {AGED}/aged.crt 2>/dev/null; {LOOK}",
+                f" -keyout {AGED}/aged.key -out {AGED}/aged.crt 2>/dev/null; {REFRESH_EXPIRY_METRICS}",
             ),
-            on("data-a1", f"rm -r {AGED}; {LOOK}"),
+            on("data-a1", f"rm -r {AGED}; {REFRESH_EXPIRY_METRICS}"),
             {"host": "data-a1", "certificate": "aged"},
         ),
         Fault(
@@ -160,10 +160,10 @@ ROUNDS = (
             "the latest backups are 14 hours old",
             on(
                 ALL,
-                f"cd {COPIES}/metrics && test -e backup.prom || exit 0; cp -p backup.prom {COPIES}/kept;"
+                f"cd {BACKUP_STATE}/metrics && test -e backup.prom || exit 0; cp -p backup.prom {BACKUP_STATE}/kept;"
                 f' sed -i "/^holdfast_backup_finished/s/ [0-9.]*$/ $(date -d "14 hours ago" +%s)/" backup.prom',
             ),
-            on(ALL, f"test ! -e {COPIES}/kept || mv {COPIES}/kept {COPIES}/metrics/backup.prom"),
+            on(ALL, f"test ! -e {BACKUP_STATE}/kept || mv {BACKUP_STATE}/kept {BACKUP_STATE}/metrics/backup.prom"),
             {"service": "postgresql"},
         ),
     ),
@@ -208,8 +208,8 @@ ROUNDS = (
         Fault(
             "ErrorBudgetBurns",
             "no member of a service can be reached",
-            on(ALL, CLOSE),
-            on(ALL, OPEN),
+            on(ALL, BLOCK_PORT),
+            on(ALL, UNBLOCK_PORT),
             {"service": "redis", "window": "1h"},
             takes=60,
             lasts=300,

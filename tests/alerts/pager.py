@@ -28,13 +28,13 @@ class Pager:
         self.deaf: set[str] = set()
         """Paths that respond with status 503."""
 
-    def heard(self, alert: str, **labels: str) -> list[Mapping[str, Any]]:
+    def notifications(self, alert: str, **labels: str) -> list[Mapping[str, Any]]:
         """Return the notifications for an alert, in order."""
         return [
             received for received in self.all if {"alertname": alert, **labels}.items() <= received["labels"].items()
         ]
 
-    def take(self, path: str, authorization: str, body: bytes) -> int:
+    def receive(self, path: str, authorization: str, body: bytes) -> int:
         """Record a notification and return the response status."""
         if authorization != f"Bearer {self.token}":
             return 401
@@ -52,7 +52,7 @@ def listening(lab: RunningLab) -> Iterator[Pager]:
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"]))
-            self.send_response(pager.take(self.path, self.headers.get("Authorization", ""), body))
+            self.send_response(pager.receive(self.path, self.headers.get("Authorization", ""), body))
             self.end_headers()
 
         def log_message(self, *_: object) -> None:

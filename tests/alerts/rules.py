@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 
 from tests.lab.running import ROOT, RunningLab
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 Groups = Sequence[Mapping[str, Any]]
 UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
@@ -61,4 +61,4 @@ def apply(lab: RunningLab, groups: Groups | None = None) -> None:
             file = Path(directory, "rules.yml")
             file.write_text(yaml.dump({"prometheus_rules": groups}, Dumper=_Dumper), encoding="utf-8")
             options += ["-e", f"@{file}"]
-        good(lab.play(ROOT / "playbooks/site.yml", *options))
+        assert_succeeded(lab.play(ROOT / "playbooks/site.yml", *options))

@@ -44,7 +44,7 @@ def site_file(hosts: int) -> Iterator[str]:
             yield f"      - {{name: {pool}{number}, zone: {'abc'[number % 3]}, address: {address}}}"
 
 
-def listed(program: Path, source: Path) -> tuple[float, float, float]:
+def measure_listing(program: Path, source: Path) -> tuple[float, float, float]:
     """List an inventory once on one core. Return CPU seconds, wall-clock seconds and peak resident memory in MiB."""
     environment = os.environ | {
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
@@ -82,7 +82,7 @@ def main() -> None:
             core = version.split("core ", 1)[1].split("]", 1)[0]
             for hosts in args.hosts:
                 source.write_text("\n".join(site_file(hosts)) + "\n", encoding="utf-8")
-                cpu_seconds, seconds, memory = min(listed(program, source) for _ in range(3))
+                cpu_seconds, seconds, memory = min(measure_listing(program, source) for _ in range(3))
                 slow |= hosts <= 10000 and cpu_seconds > LIMIT
                 print(f"{core:<10}{hosts:>8}{cpu_seconds:>8.2f}{seconds:>9.2f}", end="")
                 print(f"{1000 * cpu_seconds / hosts:>17.2f}{memory:>6.0f}", flush=True)

@@ -37,7 +37,7 @@ LOOKUPS = (
 )
 
 
-def by_hand(hosts: int) -> Iterator[str]:
+def static_inventory(hosts: int) -> Iterator[str]:
     """Yield the lines of an INI inventory with the same hosts as `site_file`."""
     for number in range(hosts):
         tier = "data" if number < 3 else "app"
@@ -47,7 +47,7 @@ def by_hand(hosts: int) -> Iterator[str]:
         yield from (f"[{service}]", "data0", "data1", "data2")
 
 
-def measured(source: Path) -> Iterator[float]:
+def measure_lookups(source: Path) -> Iterator[float]:
     """Yield the median duration of each lookup in milliseconds."""
     loader = DataLoader()
     inventory = InventoryManager(loader=loader, sources=[str(source)])
@@ -75,11 +75,11 @@ def main() -> None:
         for hosts in map(int, sys.argv[1:] or ("10", "1000")):
             for name, lines, file in (
                 ("site file", site_file(hosts), "site.yml"),
-                ("static INI", by_hand(hosts), "hosts.ini"),
+                ("static INI", static_inventory(hosts), "hosts.ini"),
             ):
                 source = Path(directory) / file
                 source.write_text("\n".join(lines) + "\n", encoding="utf-8")
-                print(f"{name:<12}{hosts:>7}  " + "".join(f"{ms:>30.2f}" for ms in measured(source)), flush=True)
+                print(f"{name:<12}{hosts:>7}  " + "".join(f"{ms:>30.2f}" for ms in measure_lookups(source)), flush=True)
 
 
 if __name__ == "__main__":

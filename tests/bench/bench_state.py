@@ -18,7 +18,7 @@ from typing import Any
 
 import yaml
 
-from tests.bench.run import figures
+from tests.bench.run import run_statistics
 from tests.lab.running import RunningLab, running
 
 #: The reconciling task of each role, with the benchmark's objects added to the declared ones.
@@ -36,8 +36,8 @@ TASKS: dict[str, dict[str, Any]] = {
         "module_defaults": {"holdfast.platform.consul_state": "{{ __consul_state }}"},
     },
 }
-NOTHING: dict[str, Any] = {"bench_vhosts": {}, "bench_users": [], "bench_keys": {}}
-MUCH: dict[str, Any] = {
+EMPTY_STATE: dict[str, Any] = {"bench_vhosts": {}, "bench_users": [], "bench_keys": {}}
+LARGE_STATE: dict[str, Any] = {
     "bench_vhosts": {
         "bench": {
             "queues": {f"queue-{number}": {} for number in range(1000)},
@@ -78,9 +78,9 @@ def measure(lab: RunningLab, service: str) -> bool:
     with tempfile.TemporaryDirectory() as directory:
         playbook, variables = Path(directory, "play.yml"), Path(directory, "variables.json")
         playbook.write_text(yaml.safe_dump(play(service)), encoding="utf-8")
-        for phase, extra_vars in (("created", MUCH), *[("compared", MUCH)] * 3, ("removed", NOTHING)):
+        for phase, extra_vars in (("created", LARGE_STATE), *[("compared", LARGE_STATE)] * 3, ("removed", EMPTY_STATE)):
             variables.write_text(json.dumps(extra_vars), encoding="utf-8")
-            stats = figures(lab.inventory, playbook, "--extra-vars", f"@{variables}")["services"][service]
+            stats = run_statistics(lab.inventory, playbook, "--extra-vars", f"@{variables}")["services"][service]
             trips = max(stats["round_trips"].values())
             print(f"{service:<10}{phase:<10}{stats['seconds']:>7.1f} s{trips:>4} round trips", flush=True)
             unchanged = unchanged and (phase != "compared" or not stats["changed"])

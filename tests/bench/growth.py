@@ -39,7 +39,7 @@ def listing(inventory: Path) -> dict[str, Any]:
     return result
 
 
-def least(inventory: Path) -> tuple[str, dict[str, Any]]:
+def smallest_host(inventory: Path) -> tuple[str, dict[str, Any]]:
     """Return the host with the fewest services, and its variables."""
     result = listing(inventory)
     hosts = result.pop("_meta")["hostvars"]
@@ -48,7 +48,7 @@ def least(inventory: Path) -> tuple[str, dict[str, Any]]:
     return name, hosts[name]
 
 
-def grown(inventory: Path, target: Path, like: dict[str, Any], count: int) -> None:
+def write_larger_inventory(inventory: Path, target: Path, like: dict[str, Any], count: int) -> None:
     """Copy the inventory and add `count` hosts across its zones. `like` holds the variables of the host they mimic."""
     shutil.copytree(inventory, target)
     site = yaml.safe_load((target / "site.yml").read_text(encoding="utf-8"))
@@ -59,13 +59,13 @@ def grown(inventory: Path, target: Path, like: dict[str, Any], count: int) -> No
     (target / "site.yml").write_text(yaml.safe_dump(site, sort_keys=False), encoding="utf-8")
 
 
-def measured(site: str, run: Run) -> Iterator[tuple[int, dict[str, Any]]]:
+def measure_sizes(site: str, run: Run) -> Iterator[tuple[int, dict[str, Any]]]:
     """Yield the number of hosts and the run statistics for each size.
 
     `run` takes an inventory, and environment variables as keyword arguments.
     """
     inventory = CHECKOUT / "inventories" / site
-    name, like = least(inventory)
+    name, like = smallest_host(inventory)
     with tempfile.TemporaryDirectory() as directory:
         replay_environment = {
             "ANSIBLE_SSH_EXECUTABLE": str(ANSWERS),
@@ -77,7 +77,7 @@ def measured(site: str, run: Run) -> Iterator[tuple[int, dict[str, Any]]]:
         for count in SIZES:
             shutil.rmtree(Path(directory, "asked"))
             target = Path(directory, f"with-{count}")
-            grown(inventory, target, like, count)
+            write_larger_inventory(inventory, target, like, count)
             for host, variables in listing(target)["_meta"]["hostvars"].items():
                 Path(directory, f"{variables['address']}.name").write_text(host, encoding="utf-8")
             result = run(target, **replay_environment)

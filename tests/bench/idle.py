@@ -35,7 +35,7 @@ print(json.dumps(used))
 """
 
 
-def used(lab: RunningLab) -> Counter[str]:
+def cpu_usage(lab: RunningLab) -> Counter[str]:
     """Return the CPU time used so far in nanoseconds, by unit and as `total`."""
     usage: Counter[str] = Counter()
     for host in lab.containers:
@@ -45,9 +45,9 @@ def used(lab: RunningLab) -> Counter[str]:
 
 def main(seconds: float) -> None:
     lab = running()
-    start, before = time.monotonic(), used(lab)
+    start, before = time.monotonic(), cpu_usage(lab)
     time.sleep(seconds)
-    elapsed, after = time.monotonic() - start, used(lab)
+    elapsed, after = time.monotonic() - start, cpu_usage(lab)
     for name, nanoseconds in (after - before).most_common():
         if (percent := nanoseconds / elapsed / 1e7) >= 0.1:
             print(f"{percent:6.1f} %  {name}")

@@ -27,12 +27,12 @@ from tests.bench import growth
 from tests.lab.running import running
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-PROGRAMS = Path(sys.executable).parent
+BIN_DIRECTORY = Path(sys.executable).parent
 SECONDS = 60.0  # budget for a run of the default lab that changes nothing
 ROUND_TRIPS = 6  # budget per service and host when nothing changes
 
 
-def figures(inventory: Path, playbook: Path, *options: str, **environment: str) -> dict[str, Any]:
+def run_statistics(inventory: Path, playbook: Path, *options: str, **environment: str) -> dict[str, Any]:
     """Run a playbook and return the statistics of the progress callback. Its output is shown only if it fails.
 
     Raises LabError if the lab is not up, because its addresses may then belong to other machines.
@@ -40,7 +40,7 @@ def figures(inventory: Path, playbook: Path, *options: str, **environment: str) 
     running()
     with tempfile.NamedTemporaryFile() as file:
         result = subprocess.run(
-            [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, *options],
+            [BIN_DIRECTORY / "ansible-playbook", "-i", inventory, playbook, *options],
             cwd=CHECKOUT,
             env=os.environ
             | {"HOLDFAST_FIGURES": file.name, "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"), **environment},
@@ -87,13 +87,13 @@ def table(heading: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
 
 def measure_site(site: str) -> list[str]:
     """Print the cost of each service of the site, compared with stock modules. Return the budget violations."""
-    stats = figures(CHECKOUT / "inventories" / site, CHECKOUT / "playbooks/site.yml")
+    stats = run_statistics(CHECKOUT / "inventories" / site, CHECKOUT / "playbooks/site.yml")
     services = {name: line for name, line in stats["services"].items() if (CHECKOUT / "roles" / name).is_dir()}
     with tempfile.TemporaryDirectory() as directory:
         playbook = Path(directory) / "stock.yml"
         playbook.write_text(f"---\n{yaml.safe_dump([stock_play(name) for name in services], sort_keys=False)}")
         # Use check mode: the stock tasks do not set owners and modes, and must not apply their defaults.
-        stock = figures(CHECKOUT / "inventories" / site, playbook, "--check")["services"]
+        stock = run_statistics(CHECKOUT / "inventories" / site, playbook, "--check")["services"]
     print("\nDeployment with no changes, compared with stock modules (packages and files only, one task each)")
     heading = (
         "service",
@@ -132,7 +132,7 @@ def measure_growth(site: str) -> None:
     """Print the controller's load for growing numbers of hosts when nothing changes."""
     print("\nController load by site size, with host responses replayed from a recording")
     rows = []
-    for count, stats in growth.measured(site, partial(figures, playbook=CHECKOUT / "playbooks/site.yml")):
+    for count, stats in growth.measure_sizes(site, partial(run_statistics, playbook=CHECKOUT / "playbooks/site.yml")):
         trips = sum(sum(line["round_trips"].values()) for line in stats["services"].values())
         cpu_seconds = stats["processor"]
         rows.append((count, f"{stats['seconds']:.1f}", f"{cpu_seconds:.1f}", f"{cpu_seconds / count:.2f}", trips))

@@ -14,7 +14,7 @@ import time
 from collections.abc import Iterable, Sequence
 from random import Random
 
-from tests.lab.machine import LabError, say
+from tests.lab.machine import LabError, log_progress
 from tests.lab.running import running
 
 from . import services
@@ -61,9 +61,9 @@ def main(argv: Sequence[str] | None = None) -> int:
     file = lab.lab.home / "chaos" / f"{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.json"
     file.parent.mkdir(exist_ok=True)
     results: list[Round] = []
-    say(f"seed {seed}: {', '.join(names)}")
+    log_progress(f"seed {seed}: {', '.join(names)}")
     for number, name in enumerate(names, 1):
-        say(f"{number} of {len(names)}: {name}")
+        log_progress(f"{number} of {len(names)}: {name}")
         try:
             result = perform(service, name, choices(name, seed))
         except Exception as error:  # noqa: BLE001 - the remaining faults still run

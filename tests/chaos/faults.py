@@ -19,7 +19,7 @@ from .judge import Limits
 from .services import Service
 
 #: Seconds to wait for the last step of a killed run to finish and release the lock.
-LOCKED = 600.0
+LOCK_TIMEOUT = 600.0
 
 
 class Skipped(Exception):
@@ -29,7 +29,7 @@ class Skipped(Exception):
 def await_sync(service: Service, seconds: float) -> str:
     """Wait until the service is fully in sync. Return an empty string, or the remaining problem on timeout."""
     deadline = time.monotonic() + seconds
-    while problem := service.trouble():
+    while problem := service.sync_problem():
         if time.monotonic() > deadline:
             return problem
         time.sleep(1)
@@ -58,7 +58,7 @@ class Fault(ABC):
 
         self.inside = ""  # a host inside the failed zone that keeps writing for as long as it can
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         """Select the victims in the live cluster and prepare them. Raises Skipped."""
         self.victims = [self.service.leader()]
 
@@ -86,8 +86,8 @@ class Fault(ABC):
 class _Zone(Fault):
     """The leader's zone fails."""
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.zones = {self.zone(self.victims[0])}
 
     def heal(self) -> None:
@@ -107,8 +107,8 @@ class ZoneCut(_Zone):
     what = "the leader's zone is partitioned in both directions"
     way: ClassVar[str] = "both"
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.inside = self.victims[0]
 
     def inject(self) -> None:
@@ -126,7 +126,7 @@ class ZoneCutOut(ZoneCut):
     way = "out"
 
 
-def of_zones(limits: Limits) -> dict[str, type[Fault]]:
+def zone_faults(limits: Limits) -> dict[str, type[Fault]]:
     """Return the zone faults by name, with service-specific limits."""
     variants = {"zone-kill": ZoneKill, "zone-cut": ZoneCut, "zone-cut-in": ZoneCutIn, "zone-cut-out": ZoneCutOut}
     return {name: type(variant.__name__, (variant,), {"limits": limits}) for name, variant in variants.items()}
@@ -145,7 +145,7 @@ class Kill(Fault):
         """Do nothing: the service must recover on its own."""
 
 
-def of_server(unit: str, lost: Limits, restarted: Limits | None = None, kill: str = "") -> dict[str, type[Fault]]:
+def server_faults(unit: str, lost: Limits, restarted: Limits | None = None, kill: str = "") -> dict[str, type[Fault]]:
     """Return the faults of the leader's server process by name.
 
     These are SIGKILL, after which systemd restarts the process, and the clean restart that every upgrade performs.
@@ -166,7 +166,7 @@ class PowerLoss(Fault):
     hold = 3.0
     hold_most = 3.0
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         self.victims = list(self.service.members)
         self.random.shuffle(self.victims)
 
@@ -202,13 +202,13 @@ class FullDisk(Fault):
             if problem := await_sync(self.service, self.patience):
                 raise LabError(problem)
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         self.move(
             "mv $data $data.kept; mkdir -m 750 $data; size=$(du -sm $data.kept | cut -f 1); "
             f"mount -t tmpfs -o size=$((size + {self.room}))m,mode=750,uid={self.unit},gid={self.unit} tmpfs $data; "
             "cp -a $data.kept/. $data/"
         )
-        super().aim()
+        super().select_victims()
 
     def inject(self) -> None:
         filler = f"{self.data}/filler"
@@ -232,32 +232,32 @@ class ControllerKilled(Fault):
     hold_most = 600.0
     playbook: ClassVar[str]
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.options: Sequence[str] = ()
         if not (ROOT / self.playbook).is_file():
             raise Skipped(f"{self.playbook} does not exist")
         self.done = False
 
-    def ripe(self) -> bool:
+    def is_midway(self) -> bool:
         """Return whether the service's state shows that the run is partway through."""
         raise NotImplementedError
 
     def inject(self) -> None:
-        self.lab.killed(ROOT / self.playbook, *self.options, when=lambda _: self.ripe())
+        self.lab.play_and_kill(ROOT / self.playbook, *self.options, when=lambda _: self.is_midway())
 
     def heal(self) -> None:
         if not self.done:
-            self.again()
+            self.rerun()
             self.done = True
 
-    def again(self) -> None:
+    def rerun(self) -> None:
         """Rerun the playbook to completion.
 
         A step that the killed run started keeps running on its host and holds the cluster lock until it finishes. A
         rerun that starts too early reports this and is retried.
         """
-        deadline = time.monotonic() + LOCKED
+        deadline = time.monotonic() + LOCK_TIMEOUT
         while (result := self.lab.play(ROOT / self.playbook, *self.options)).returncode:
             if "another controller " not in result.stdout or time.monotonic() > deadline:
                 break
@@ -275,8 +275,8 @@ class ControllerRestart(ControllerKilled):
     setting: ClassVar[Mapping[str, Any]]
     """A role variable with a value that triggers a restart."""
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.options = ("--tags", self.service.name, "--extra-vars", json.dumps(self.setting))
         self.began = self.starts()
 
@@ -284,9 +284,9 @@ class ControllerRestart(ControllerKilled):
         show = f"systemctl show -P ExecMainStartTimestampMonotonic {self.unit}"
         return [self.lab.run(host, show) for host in self.service.members]
 
-    def ripe(self) -> bool:
+    def is_midway(self) -> bool:
         return self.starts() != self.began
 
     def clean(self) -> None:
         self.options = self.options[:2]
-        self.again()
+        self.rerun()

@@ -14,15 +14,15 @@ from dataclasses import asdict, dataclass
 from random import Random
 from typing import Any
 
-from tests.lab.machine import LabError, say
+from tests.lab.machine import LabError, log_progress
 
 from .faults import Fault, Skipped, await_sync
-from .judge import Judgement, judge
+from .judge import Evaluation, evaluate
 from .ledger import Ledger, Requests
 from .services import Service
 
-CALM = 6.0
-PATIENCE = 240.0
+BASELINE_SECONDS = 6.0
+SYNC_TIMEOUT = 240.0
 INSIDE = 1_000_000_001
 """The first sequence number of a writer inside the failed zone."""
 
@@ -37,7 +37,7 @@ class Round:
     before: Mapping[str, Any]
     after: Mapping[str, Any]
     load_average: list[float]
-    judgement: Judgement | None
+    judgement: Evaluation | None
     reason: str = ""
     skipped: bool = False
 
@@ -53,7 +53,7 @@ class Round:
 
 def await_writes(ledger: Ledger, since: float, until: float, least: float = 1.0) -> None:
     """Wait for a write acknowledged at least `least` seconds after `since`, up to the monotonic time `until`."""
-    while ledger.acknowledged() < since + least and time.monotonic() < until:
+    while ledger.last_acknowledged() < since + least and time.monotonic() < until:
         time.sleep(0.5)
 
 
@@ -63,23 +63,23 @@ def perform(service: Service, name: str, random: Random, meanwhile: Callable[[Fa
     meanwhile: a callback that lets a test inspect the service during the fault.
     """
     loads = [os.getloadavg()[0]]
-    if problem := await_sync(service, PATIENCE):
+    if problem := await_sync(service, SYNC_TIMEOUT):
         return Round(name, [], "", {}, {}, loads, None, f"not in sync before the fault: {problem}")
     fault = service.faults[name](service, random)
     try:
-        fault.aim()
-        if problem := await_sync(service, PATIENCE):
+        fault.select_victims()
+        if problem := await_sync(service, SYNC_TIMEOUT):
             return Round(name, fault.victims, "", {}, {}, loads, None, f"not in sync before the fault: {problem}")
         return _under_load(service, name, fault, loads, meanwhile or (lambda _: None))
     except Skipped as reason:
-        say(f"SKIPPED {name}: {reason}")
+        log_progress(f"SKIPPED {name}: {reason}")
         return Round(name, [], "", {}, {}, loads, None, str(reason), skipped=True)
     finally:
         with suppress(KeyboardInterrupt):
             fault.clean()
 
 
-def outside(service: Service, fault: Fault) -> str:
+def unaffected_client(service: Service, fault: Fault) -> str:
     """Return the preferred client host that is neither a victim nor in a failed zone."""
     for host in service.clients:
         if host not in fault.victims and fault.zone(host) not in fault.zones:
@@ -90,9 +90,9 @@ def outside(service: Service, fault: Fault) -> str:
 def _under_load(
     service: Service, name: str, fault: Fault, loads: list[float], meanwhile: Callable[[Fault], None]
 ) -> Round:
-    host = outside(service, fault)
+    host = unaffected_client(service, fault)
     run = secrets.token_hex(6)  # not seeded, so two rounds never share ledger rows
-    before = service.figures()
+    before = service.cluster_state()
     ledgers = [Ledger(service.lab, host, service.rate)]
     if fault.inside:
         ledgers.append(Ledger(service.lab, fault.inside, service.rate, INSIDE))
@@ -106,13 +106,13 @@ def _under_load(
         for item in ledgers:
             item.start(service.client, dict(service.prepare(item.host, run)))
         if url:
-            requests.ask(url)
+            requests.start_requests(url)
         started = time.monotonic()
-        await_writes(ledger, started, started + 60, CALM)
-        if ledger.acknowledged() < started + CALM:
-            raise LabError(f"the load on {host} did not start: {ledger.refusal()}")
+        await_writes(ledger, started, started + 60, BASELINE_SECONDS)
+        if ledger.last_acknowledged() < started + BASELINE_SECONDS:
+            raise LabError(f"the load on {host} did not start: {ledger.last_error()}")
         loads.append(os.getloadavg()[0])
-        say(f"{name}: {fault.what} ({', '.join(fault.victims)}); writing from {host}")
+        log_progress(f"{name}: {fault.what} ({', '.join(fault.victims)}); writing from {host}")
         injected = time.monotonic()
         try:
             fault.inject()
@@ -124,7 +124,7 @@ def _under_load(
         finally:
             healed_at = time.monotonic()
             fault.heal()
-        problem = await_sync(service, PATIENCE)
+        problem = await_sync(service, SYNC_TIMEOUT)
         in_sync = None if problem else round(time.monotonic() - healed_at, 1)
         reason = problem
         time.sleep(fault.afterwards)
@@ -136,7 +136,7 @@ def _under_load(
             with suppress(LabError):
                 item.discard()
     present = service.present(run) if in_sync is not None else {}
-    judgement = judge(
+    judgement = evaluate(
         entries,
         present,
         injected=injected,
@@ -149,5 +149,5 @@ def _under_load(
         inside=inside[0] if inside else None,
         requests=request_entries,
     )
-    after = service.figures() if in_sync is not None else {}
+    after = service.cluster_state() if in_sync is not None else {}
     return Round(name, fault.victims, host, before, after, loads, judgement, reason)

@@ -31,7 +31,7 @@ class Limits:
 
 
 @dataclass(frozen=True)
-class Answers:
+class RequestStatistics:
     """Request statistics of an application on the service, from the fault onward.
 
     share: the percentage of failed requests. last: seconds from the fault to the last failure; None if none failed.
@@ -54,7 +54,7 @@ class Answers:
 
 
 @dataclass(frozen=True)
-class Judgement:
+class Evaluation:
     """Statistics of one fault, with times in seconds.
 
     gap_after: time from the fault to the last write before the gap.
@@ -71,7 +71,7 @@ class Judgement:
     lost: Mapping[str, Sequence[int]]
     nowhere: Mapping[str, Sequence[int]]
     inside: int | None
-    answers: Answers | None
+    answers: RequestStatistics | None
     rate: float
     gap: float
     gap_after: float
@@ -93,17 +93,17 @@ def acknowledged(entries: Sequence[Entry]) -> tuple[set[int], float]:
     return {entry.number for entry in writes}, max(later - earlier for earlier, later in pairwise(times))
 
 
-def answered(requests: Sequence[Entry], injected: float, stopped: float) -> Answers:
+def summarize_requests(requests: Sequence[Entry], injected: float, stopped: float) -> RequestStatistics:
     """Summarize the requests between two monotonic times, including those in flight at the first."""
     selected = [entry for entry in requests if entry.ended >= injected and entry.begun < stopped]
     failures = [entry.ended for entry in selected if entry.outcome != "acknowledged"]
     share = 100 * len(failures) / len(selected) if selected else 100.0
-    return Answers(
+    return RequestStatistics(
         len(selected), len(failures), round(share, 2), round(max(failures) - injected, 1) if failures else None
     )
 
 
-def judge(
+def evaluate(
     entries: Sequence[Entry],
     present: Mapping[str, Sequence[int]],
     *,
@@ -116,7 +116,7 @@ def judge(
     given_up: tuple[float, float] | None = None,
     inside: Sequence[Entry] | None = None,
     requests: Sequence[Entry] | None = None,
-) -> Judgement:
+) -> Evaluation:
     """Evaluate one fault.
 
     present: the numbers that each member stores afterward.
@@ -163,9 +163,9 @@ def judge(
         violations.append("did not return to sync")
     elif limits.in_sync is not None and in_sync >= limits.in_sync:
         violations.append(f"in sync {in_sync:.0f} s after healing, expected less than {limits.in_sync:g} s")
-    answers = None if requests is None else answered(requests, injected, stopped)
+    answers = None if requests is None else summarize_requests(requests, injected, stopped)
     violations += answers.violations if answers else []
-    return Judgement(
+    return Evaluation(
         attempted=len(all_entries),
         acknowledged=outcomes["acknowledged"],
         failed=outcomes["failed"],

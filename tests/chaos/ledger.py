@@ -71,11 +71,11 @@ class Ledger:
             json.dumps({"client": settings, "rate": self.rate, "first": self.first, "workers": self.workers}),
         )
 
-    def refusal(self) -> str:
+    def last_error(self) -> str:
         """Return the writer's last error."""
         return self._run(f"grep -v -e ^attempted -e ^acknowledged {self.place}/journal | tail -n 1 || true").strip()
 
-    def acknowledged(self) -> float:
+    def last_acknowledged(self) -> float:
         """Return the monotonic end time of the latest acknowledged write, or 0 if there is none."""
         latest = self._run(f"tail -n 4000 {self.place}/journal | grep ^acknowledged | tail -n 1 || true")
         return float(latest.split()[2]) if latest else 0.0
@@ -111,7 +111,7 @@ class Requests(Ledger):
     def __init__(self, lab: RunningLab, host: str) -> None:
         super().__init__(lab, host, rate=15.0)
 
-    def ask(self, url: str) -> None:
+    def start_requests(self, url: str) -> None:
         """Start sending requests."""
         self.start(Path(__file__).with_name("web_client.py"), {"url": url, "timeout": 1})
 

@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .harness import Round
-from .judge import Answers
+from .judge import RequestStatistics
 
 #: Columns for the application that runs on a service; omitted if there is none.
-ANSWERS = ("requests", "failed %", "last s")
+REQUEST_COLUMNS = ("requests", "failed %", "last s")
 COLUMNS = (
     *"fault,victim,acknowledged,failed,unsure,appeared,lost,nowhere,inside,gap s,at s".split(","),
-    *ANSWERS,
+    *REQUEST_COLUMNS,
     *"in sync s,load,verdict".split(","),
 )
 
@@ -32,14 +32,14 @@ def row(result: Round) -> tuple[str, ...]:
     counts = (j.acknowledged, j.failed, j.indeterminate, j.appeared, lost, unexpected)
     inside = "" if j.inside is None else str(j.inside)
     in_sync = "never" if j.in_sync is None else f"{j.in_sync:.0f}"
-    measurements = (f"{j.gap:.1f}", f"{j.gap_after:+.1f}", *answers(j.answers), in_sync, load, verdict)
+    measurements = (f"{j.gap:.1f}", f"{j.gap_after:+.1f}", *request_cells(j.answers), in_sync, load, verdict)
     return (result.fault, victims, *[str(count) for count in counts], inside, *measurements)
 
 
-def answers(statistics: Answers | None) -> tuple[str, ...]:
+def request_cells(statistics: RequestStatistics | None) -> tuple[str, ...]:
     """Return the cells for an application's request statistics."""
     if statistics is None:
-        return ("",) * len(ANSWERS)
+        return ("",) * len(REQUEST_COLUMNS)
     return (
         str(statistics.requests),
         f"{statistics.share:.1f}",
@@ -50,7 +50,7 @@ def answers(statistics: Answers | None) -> tuple[str, ...]:
 def table(results: Sequence[Round]) -> str:
     """Format all results as a table, followed by the reasons for failures and skips."""
     columns = zip(COLUMNS, *(row(result) for result in results), strict=True)
-    shown = [cells for cells in columns if cells[0] not in ANSWERS or any(cells[1:])]
+    shown = [cells for cells in columns if cells[0] not in REQUEST_COLUMNS or any(cells[1:])]
     padded = [[cell.ljust(max(map(len, cells))) for cell in cells] for cells in shown]
     lines = ["  ".join(cells).rstrip() for cells in zip(*padded, strict=True)]
     for result in results:

@@ -27,8 +27,8 @@ from pathlib import Path
 from typing import Any, Protocol, TextIO
 
 WORKERS = 6
-MOST = 40
-HANGING = 1.0
+MAX_WORKERS = 40
+HANG_SECONDS = 1.0
 PAUSE = 0.3
 
 
@@ -65,13 +65,13 @@ class Writer:
         """Keep enough workers running until stopped."""
         while not self.stopped.wait(0.1):
             self._threads = [thread for thread in self._threads if thread.is_alive()]
-            for _ in range(min(self.workers - self._free(), MOST - len(self._threads))):
+            for _ in range(min(self.workers - self._free(), MAX_WORKERS - len(self._threads))):
                 thread = threading.Thread(target=self._work, daemon=True)
                 self._threads.append(thread)
                 thread.start()
 
     def _free(self) -> int:
-        late = time.monotonic() - HANGING
+        late = time.monotonic() - HANG_SECONDS
         with self._lock:
             return len(self._threads) - sum(since < late for since in self._busy.values())
 

@@ -15,9 +15,9 @@ from xdist.scheduler import LoadScopeScheduling
 
 from tests.integration.newcomer import newcomer
 from tests.lab.machine import LabError
-from tests.lab.running import PROGRAMS, ROOT, RunningLab, running
+from tests.lab.running import BIN_DIRECTORY, ROOT, RunningLab, running
 
-__all__ = ["PROGRAMS", "ROOT", "RunningLab", "newcomer"]
+__all__ = ["BIN_DIRECTORY", "ROOT", "RunningLab", "newcomer"]
 
 OWN_LABS = {
     "test_adopt.py": "adopt",

@@ -25,7 +25,7 @@ from typing import Self
 import pexpect
 import pytest
 
-from tests.lab.lab import PASTS
+from tests.lab.lab import SETUP_SCRIPTS
 from tests.lab.running import ROOT, RunningLab
 
 HOSTS = {
@@ -47,7 +47,7 @@ ANSWERS = {
 }
 BLOCK = re.compile(r"(?:`(?P<file>[^`\n]+)`:\n\n)?^```\w+\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 PROMPT = re.compile(r"\[status (\d+)\] ")
-OURS = ("ANSIBLE_", "HOLDFAST_", "PYTHON", "SSH_", "VIRTUAL_ENV")
+IGNORED_ENV_PREFIXES = ("ANSIBLE_", "HOLDFAST_", "PYTHON", "SSH_", "VIRTUAL_ENV")
 
 
 def instructions(page: str) -> list[tuple[str, str]]:
@@ -85,7 +85,7 @@ class Terminal:
         ]
         drop = f"setpriv --reuid {uid} --regid {uid} --clear-groups" if uid else ""
         path = [f"{home}/.local/bin", "/usr/bin", "/bin"] if uid else path
-        inherited = {name: value for name, value in os.environ.items() if not name.startswith(OURS)}
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith(IGNORED_ENV_PREFIXES)}
         self._shell = pexpect.spawn(
             "unshare",
             [
@@ -162,7 +162,7 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
         for host in lab.containers.keys() - set(HOSTS.values()):
             lab.stop(host)
         bare, *keyed = HOSTS.values()
-        lab.run(bare, f"ROOT_PASSWORD='{PASSWORD}' bash", (PASTS / "spare-b1").read_text(encoding="utf-8"))
+        lab.run(bare, f"ROOT_PASSWORD='{PASSWORD}' bash", (SETUP_SCRIPTS / "spare-b1").read_text(encoding="utf-8"))
         lab.run(bare, "SUDO_FORCE_REMOVE=yes dpkg --remove sudo")
         for host in keyed:
             lab.run(host, "install -D -m 600 ~deploy/.ssh/authorized_keys ~root/.ssh/authorized_keys")
@@ -176,7 +176,7 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
         page = (ROOT / "docs/first-site-playbooks.md").read_text(encoding="utf-8")
         for text, replacement in {
             **{address: lab.address(host) for address, host in HOSTS.items()},
-            "198.51.100.20": ", ".join(lab.evaluated("site_admin")),
+            "198.51.100.20": ", ".join(lab.evaluate("site_admin")),
             "ssh-ed25519 AAAA... ada@laptop": (home / ".ssh/id_ed25519.pub").read_text(encoding="utf-8").strip(),
             "git clone <this repository> holdfast": f"ln -s {ROOT} holdfast",
         }.items():

@@ -13,7 +13,7 @@ import pytest
 
 from tests.integration.conftest import ROOT, RunningLab, new_lab
 from tests.integration.newcomer import instructions
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 pytestmark = pytest.mark.full  # hosts with existing software take minutes to create
 
@@ -53,7 +53,7 @@ PREPARATION = instructions(
 def existing_lab() -> Iterator[RunningLab]:
     with new_lab("adopt", "LIVED=1") as lab:
         for _, command in PREPARATION:
-            good(lab.command("sh", "-c", command.replace(".lab/holdfast", str(lab.lab.home)), LAB=lab.name))
+            assert_succeeded(lab.command("sh", "-c", command.replace(".lab/holdfast", str(lab.lab.home)), LAB=lab.name))
         assert lab.run("data-c1", OLD_ETCD) == ALL_ETCD_KEYS
         yield lab
 
@@ -95,12 +95,12 @@ def test_refused_adoption_reports_reasons_and_leaves_servers_running(existing_la
 
 def test_adoption_copies_postgresql_and_redis_data_to_all_members(existing_lab: RunningLab) -> None:
     existing_lab.run("data-b1", "redis-cli set late yes")  # after its last snapshot
-    good(deploy(existing_lab, *WITH_LOCALES))
+    assert_succeeded(deploy(existing_lab, *WITH_LOCALES))
     for host in ("data-a1", "data-b1", "data-c1"):
         assert existing_lab.run(host, COUNT_ORDERS) == "1000\n"
         assert existing_lab.run(host, COUNT_REDIS_KEYS) == "1001\n"
     assert existing_lab.run("data-a1", "cat /var/lib/postgresql/17/main/PG_VERSION") == "17\n"  # kept for rollback
-    good(existing_lab.play(ROOT / "playbooks/verify.yml", "--tags", "postgresql,redis"))
+    assert_succeeded(existing_lab.play(ROOT / "playbooks/verify.yml", "--tags", "postgresql,redis"))
 
 
 def test_docker_container_is_reachable_only_from_declared_sources(existing_lab: RunningLab) -> None:
@@ -122,5 +122,5 @@ def test_keys_of_the_old_etcd_can_be_migrated_manually(existing_lab: RunningLab)
 
 
 def test_repeated_adoption_changes_nothing(existing_lab: RunningLab) -> None:
-    unchanged(deploy(existing_lab, *WITH_LOCALES))
-    unchanged(deploy(existing_lab, *WITH_LOCALES, "--check"))
+    assert_unchanged(deploy(existing_lab, *WITH_LOCALES))
+    assert_unchanged(deploy(existing_lab, *WITH_LOCALES, "--check"))

@@ -12,7 +12,7 @@ import pytest
 
 from tests.integration.conftest import ROOT, RunningLab, new_lab
 from tests.lab.lab import PASSWORD
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 pytestmark = pytest.mark.full  # hosts with existing software take minutes to create
 
@@ -29,7 +29,7 @@ def existing_lab() -> Iterator[RunningLab]:
 @pytest.fixture(scope="module")
 def report(existing_lab: RunningLab) -> str:
     """The output of `make assess`."""
-    return good(existing_lab.make("assess"))
+    return assert_succeeded(existing_lab.make("assess"))
 
 
 @pytest.mark.parametrize(
@@ -75,7 +75,7 @@ def test_inaccessible_host_is_reported_with_reason_and_remedy(
 ) -> None:
     keys = "useradd -m -G sudo bob && cp -r ~deploy/.ssh ~bob/ && chown -R bob: ~bob/.ssh"
     existing_lab.run("backup-a1", f"id bob 2> /dev/null || {{ {keys}; }}")
-    report = good(
+    report = assert_succeeded(
         existing_lab.play(ROOT / "playbooks/assess.yml", "--limit", "backup-a1", "-e", f"ansible_user={user}")
     )
     assert re.search(
@@ -95,7 +95,9 @@ def test_deployment_refuses_data_loss_before_its_first_change(existing_lab: Runn
 
 
 def test_existing_servers_survive_deployment_of_the_base_role(existing_lab: RunningLab) -> None:
-    good(existing_lab.play(SITE, "--tags", "base", "--limit", "data-a1,data-b1", "-e", "site_give_up=secrets/spare-b1"))
+    assert_succeeded(
+        existing_lab.play(SITE, "--tags", "base", "--limit", "data-a1,data-b1", "-e", "site_give_up=secrets/spare-b1")
+    )
     assert existing_lab.run("data-a1", COUNT_ORDERS) == "1000\n"
     assert existing_lab.run("data-b1", "redis-cli dbsize") == "1000\n"
     second_run = existing_lab.play(SITE, "--limit", "data-a1,data-b1")
@@ -105,7 +107,7 @@ def test_existing_servers_survive_deployment_of_the_base_role(existing_lab: Runn
 
 def test_host_with_only_a_root_password_can_be_assessed(existing_lab: RunningLab) -> None:
     login = ("-e", "ansible_user=root", "--connection-password-file", str(existing_lab.lab.home / PASSWORD))
-    report = good(existing_lab.play(ROOT / "playbooks/assess.yml", "--limit", "spare-b1", *login))
+    report = assert_succeeded(existing_lab.play(ROOT / "playbooks/assess.yml", "--limit", "spare-b1", *login))
     assert "root logs in, who may not afterwards" in report
     assert "root logs in with a password, which sshd takes no more" in report
 

@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
+from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 
 # etcd's `verify` operation fails on a host without etcd.
 PLAY = """---
@@ -107,7 +107,7 @@ def test_killed_run_is_shown_without_an_outcome(evidence: Evidence) -> None:
     before = len(evidence.records())
     run = subprocess.Popen(
         [
-            PROGRAMS / "ansible-playbook",
+            BIN_DIRECTORY / "ansible-playbook",
             *(
                 "-i",
                 evidence.lab.inventory,

@@ -63,7 +63,7 @@ def user() -> Iterator[Newcomer]:
         page = DEPLOY
         for text, own in {
             **{address: lab.address(host) for address, host in HOSTS.items()},
-            "198.51.100.20": ",".join(lab.evaluated("site_admin")),
+            "198.51.100.20": ",".join(lab.evaluate("site_admin")),
             "<URL of this repository>": f"file://{home}/source",
         }.items():
             assert text in page

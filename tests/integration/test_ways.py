@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.handed_out import handed_out
+from tests.awx_inventory import write_awx_inventory
 from tests.integration.conftest import ROOT
 from tests.integration.newcomer import HOSTS, Newcomer, instructions
 from tests.lab import engine
@@ -58,7 +58,7 @@ def job_inventory(newcomer: Newcomer, *hosts: str) -> Path:
     status, output = newcomer.terminal.type("ansible-inventory --list --export --output listed.json")
     assert status == 0, output
     listed = (newcomer.directory / "listed.json").read_text(encoding="utf-8")
-    return handed_out(listed, hosts, newcomer.directory / f"job-{hosts[0]}")
+    return write_awx_inventory(listed, hosts, newcomer.directory / f"job-{hosts[0]}")
 
 
 def test_disabled_awx_host_allows_deployment_but_blocks_rotation(newcomer: Newcomer) -> None:

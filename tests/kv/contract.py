@@ -48,7 +48,7 @@ def put(server: Server, **secrets: Secret) -> None:
         entries.update(secrets)
 
 
-def test_what_was_written_is_read(server: Server) -> None:
+def test_written_secrets_are_read_back(server: Server) -> None:
     assert store(server).read("etcd") == {}
     assert store(server).owners() == []
     put(server, root=ONE, app=ROTATING)
@@ -70,7 +70,7 @@ def test_an_exception_in_the_block_changes_nothing(server: Server) -> None:
     assert store(server).read("etcd") == {"root": ONE}
 
 
-def test_the_second_of_two_writers_is_told(server: Server) -> None:
+def test_the_second_of_two_writers_gets_a_conflict(server: Server) -> None:
     put(server, root=ONE)
     slow = store(server)
     with (
@@ -83,7 +83,7 @@ def test_the_second_of_two_writers_is_told(server: Server) -> None:
 
 
 @pytest.mark.parametrize("there", [True, False])
-def test_the_second_of_two_writers_repeats(server: Server, there: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_second_of_two_writers_retries(server: Server, there: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(time, "sleep", lambda _: None)
     if there:
         put(server, root=ONE)
@@ -101,7 +101,7 @@ def test_the_second_of_two_writers_repeats(server: Server, there: bool, monkeypa
     assert store(server).read("etcd").keys() == {"fast", "slow", *seen[0]}
 
 
-def test_a_run_asks_once_and_knows_what_it_changed(server: Server, tmp_path: Path) -> None:
+def test_a_run_reads_once_and_caches_its_own_writes(server: Server, tmp_path: Path) -> None:
     put(server, root=ONE)
     run, token = store(server), server.token(DATA)
     before = server.asked()
@@ -163,7 +163,7 @@ def test_a_wrong_mount(server: Server, mount: str, said: str) -> None:
         entries["root"] = ONE
 
 
-def test_a_deleted_entry_is_no_empty_one(server: Server) -> None:
+def test_a_deleted_entry_is_not_treated_as_empty(server: Server) -> None:
     put(server, root=ONE)
     server.delete(f"{PATH}/etcd")
     with refused("version 1 was deleted; nothing was changed. Bring it back with `vault kv undelete -mount=secret"):
@@ -172,7 +172,7 @@ def test_a_deleted_entry_is_no_empty_one(server: Server) -> None:
         pass
 
 
-def test_a_certificate_that_nobody_vouches_for(server: Server) -> None:
+def test_an_untrusted_certificate(server: Server) -> None:
     vault_kv._cache.clear()
     token = server.token(DATA)
     run = vault_kv.VaultKV(vault_kv.Settings.of({"url": server.url}, "lab"), {"VAULT_TOKEN": token})
@@ -188,7 +188,7 @@ def test_a_sealed_server(server: Server) -> None:
         run.read("etcd")
 
 
-def test_a_server_that_goes_away_in_the_middle(server: Server) -> None:
+def test_a_server_that_stops_during_a_write(server: Server) -> None:
     put(server, root=ONE)
     run = store(server)
     with refused("It went away while the entry was written: "), run.transaction("etcd") as entries:

@@ -55,7 +55,7 @@ BUILD = [
 ]
 
 
-def program() -> Path:
+def binary_path() -> Path:
     """Return the path of the binary that `build` creates. The path includes a hash of the build recipe."""
     recipe = hashlib.sha256(repr((MODULE, BUILD)).encode()).hexdigest()[:12]
     return CHECKOUT / ".cache" / f"vault-{VERSION}-{recipe}" / "vault"
@@ -63,7 +63,7 @@ def program() -> Path:
 
 def build() -> Path:
     """Build Vault unless the binary exists. Takes several minutes and 5 GB of temporary disk space."""
-    binary = program()
+    binary = binary_path()
     if binary.exists():
         return binary
     binary.parent.mkdir(parents=True, exist_ok=True)
@@ -128,7 +128,7 @@ class Vault:
     def start(self) -> None:
         """Start the server, which comes up sealed."""
         with (self.directory / "vault.log").open("ab") as log:
-            argv = [str(program()), "server", f"-config={self.settings}"]
+            argv = [str(binary_path()), "server", f"-config={self.settings}"]
             self.process = subprocess.Popen(argv, stdout=log, stderr=log, stdin=subprocess.DEVNULL)
         self._until(self._client("").sys.is_initialized)
 

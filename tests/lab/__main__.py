@@ -26,7 +26,7 @@ def perform(arguments: argparse.Namespace) -> int:
         case "up":
             lab.up(arguments.site)
             if arguments.lived:
-                lab.live()
+                lab.add_existing_software()
         case "down":
             lab.down()
         case "clean":

@@ -37,7 +37,7 @@ def ensure() -> docker.DockerClient:
             if client is not None:
                 return client
             if attempt == 2 and machine.started(NAME) is None:
-                machine.say(f"starting a container engine (log: {machine.STATE}/{NAME}.log)")
+                machine.log_progress(f"starting a container engine (log: {machine.STATE}/{NAME}.log)")
                 machine.start(NAME, ["/usr/sbin/dockerd"])
             time.sleep(1)
     raise machine.LabError(f"the container engine is not responding; see its log in {machine.STATE}/{NAME}.log")
@@ -49,7 +49,7 @@ def stop() -> None:
     if machine.started(NAME) is None:
         return
     if client is not None and client.containers.list():
-        machine.say("leaving the container engine running: it has containers that do not belong to a lab")
+        machine.log_progress("leaving the container engine running: it has containers that do not belong to a lab")
         return
     machine.stop(NAME)
-    machine.say("container engine stopped")
+    machine.log_progress("container engine stopped")

@@ -136,7 +136,7 @@ def new_key() -> tuple[str, str]:
     return private.decode(), public.decode() + "\n"
 
 
-def first_files(host: Host, site: Site, proxy: str, authorized: str, key: tuple[str, str]) -> bytes:
+def initial_files(host: Host, site: Site, proxy: str, authorized: str, key: tuple[str, str]) -> bytes:
     """Return a tar archive of a host's initial files: names, SSH host key, authorized keys and package cache."""
     lab_directory = "usr/lib/holdfast-lab"
     address, _, port = proxy.removeprefix("http://").partition(":")

@@ -44,13 +44,13 @@ def ensure(client: docker.DockerClient, proxy: str) -> str:
     with machine.locked(machine.STATE, "the host image"):
         if not client.images.list(name=name):
             machine.require({"mmdebstrap": "mmdebstrap", "gpgv": "gpgv"})
-            machine.say(f"building the host image {name} (half a minute, once per machine)")
+            machine.log_progress(f"building the host image {name} (half a minute, once per machine)")
             with tempfile.TemporaryDirectory(dir="/var/tmp") as directory:
                 archive = Path(directory) / "root.tar"
                 machine.run(
                     _command(archive, sources, [*options, f'Acquire::http::Proxy "{proxy}";']), what="mmdebstrap"
                 )
-                machine.say("importing the host image")
+                machine.log_progress("importing the host image")
                 repository, _, version = name.partition(":")
                 client.api.import_image_from_file(str(archive), repository=repository, tag=version, changes=CHANGES)
             for old in client.images.list(filters={"label": "holdfast.image=host"}):

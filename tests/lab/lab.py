@@ -28,13 +28,13 @@ from docker.models.networks import Network
 from . import elasticsearch, engine, hosts, image, machine, network, packages, vendor
 from . import site as sites
 from .cli import DEFAULT
-from .machine import LabError, say
+from .machine import LabError, log_progress
 
 T = TypeVar("T")
 USER = "deploy"
 #: In a lab with existing software (LIVED=1), the file that holds the root password of one host.
 PASSWORD = "root-password"
-PASTS = Path(__file__).parent / "pasts"
+SETUP_SCRIPTS = Path(__file__).parent / "pasts"
 
 
 def in_parallel(action: Callable[[T], object], items: Iterable[T]) -> None:
@@ -67,7 +67,7 @@ class Lab:
         """Return label filters that match this lab's objects, but not those of a same-named lab in another checkout."""
         return {"label": [f"holdfast.lab={self.name}", f"holdfast.home={home or self.home}"]}
 
-    def _everything(self, client: docker.DockerClient, home: str | None = None) -> list[Container | Network]:
+    def _objects(self, client: docker.DockerClient, home: str | None = None) -> list[Container | Network]:
         """Return the lab's containers, including the router, and its networks."""
         filters = self._filters(home)
         containers: list[Container] = client.containers.list(all=True, filters=filters, ignore_removed=True)
@@ -119,7 +119,7 @@ class Lab:
         machine.require({"ssh": "openssh-client", "nft": "nftables", "ss": "iproute2"})
         machine.raise_limit("fs/inotify/max_user_instances", 1024)
         if any(host.node for host in declared.hosts):
-            for name, minimum in machine.NODES.items():
+            for name, minimum in machine.KUBELET_SYSCTLS.items():
                 machine.raise_limit(name, minimum)
         if "elasticsearch" in declared.services:
             elasticsearch.ensure()
@@ -137,16 +137,16 @@ class Lab:
                     self._create_networks(client, model)
             self._start_router(client, model, host_image)
             self._start_hosts(client, model, host_image, proxy)
-        say(f"lab '{self.name}' is up: {len(model.hosts)} hosts of site {model.name} in {model.network}")
+        log_progress(f"lab '{self.name}' is up: {len(model.hosts)} hosts of site {model.name} in {model.network}")
 
-    def live(self) -> None:
+    def add_existing_software(self) -> None:
         """Install existing software on the hosts by running their scripts in `pasts/` once, as root."""
         self._must_exist()
         existing = self.containers(self._client)
-        scripts = {path.name: path for path in sorted(PASTS.iterdir()) if path.name in existing}
+        scripts = {path.name: path for path in sorted(SETUP_SCRIPTS.iterdir()) if path.name in existing}
         if not scripts:
             raise LabError(
-                f"no host of lab '{self.name}' has a setup script; they exist for {', '.join(_names(PASTS))}"
+                f"no host of lab '{self.name}' has a setup script; they exist for {', '.join(_names(SETUP_SCRIPTS))}"
             )
 
         if not (self.home / PASSWORD).exists():
@@ -162,7 +162,7 @@ class Lab:
                 output = cast("bytes", result.output).decode(errors="replace")
                 raise LabError(f"the setup script failed on {host}: {output.strip()[-2000:]}")
 
-        say(f"adding existing software to {', '.join(scripts)}")
+        log_progress(f"adding existing software to {', '.join(scripts)}")
         in_parallel(run_script, scripts)
 
     def renew(self, host: str) -> None:
@@ -182,7 +182,7 @@ class Lab:
         for home in {Path(item.attrs["Labels"]["holdfast.home"]) for item in networks} - {self.home}:
             if (home / "lab.json").exists():
                 raise LabError(f"a lab '{self.name}' is already running from {home}: choose another LAB=")
-            say(f"removing the leftovers of lab '{self.name}': its directory {home} no longer exists")
+            log_progress(f"removing the leftovers of lab '{self.name}': its directory {home} no longer exists")
             self._remove_objects(client, str(home))
 
     def _prepare_home(self, client: docker.DockerClient, site: str, preferred: IPv4Network, proxy: str) -> None:
@@ -203,7 +203,7 @@ class Lab:
             others.pop(self._table(), None)
             chosen = network.choose(preferred, [*_networks_in_use(client), *reserved, *others.values()])
             state = {"name": self.name, "site": site, "network": str(chosen)}
-            say(f"lab '{self.name}' uses {chosen}")
+            log_progress(f"lab '{self.name}' uses {chosen}")
         self._write("lab.json", json.dumps({**state, "packages_proxy": proxy}, indent=2) + "\n")
         machine.run(["nft", "-f", "-"], stdin=network.masquerade(self._table(), IPv4Network(state["network"])))
 
@@ -266,28 +266,28 @@ class Lab:
                 reason = f"its address in the site is {host.address}"
             else:
                 continue
-            say(f"removing {name}: {reason}")
+            log_progress(f"removing {name}: {reason}")
             self._remove_host(client, existing.pop(name))
         missing = [host for host in model.hosts if host.name not in existing]
         stopped = [container for container in existing.values() if container.status != "running"]
         if missing:
-            say(f"creating {', '.join(host.name for host in missing)}")
+            log_progress(f"creating {', '.join(host.name for host in missing)}")
         if stopped:
-            say(f"starting {', '.join(container.labels['holdfast.host'] for container in stopped)}")
+            log_progress(f"starting {', '.join(container.labels['holdfast.host'] for container in stopped)}")
         keys = {host.name: hosts.new_key() for host in missing}
-        self._know(model, {name: public for name, (_, public) in keys.items()})
+        self._update_known_hosts(model, {name: public for name, (_, public) in keys.items()})
 
         def create(host: sites.Host) -> None:
             config = hosts.container(self.name, host, model, host_image, self.labels)
             authorized = (self.home / "id_ed25519.pub").read_text()
-            files = hosts.first_files(host, model, proxy, authorized, keys[host.name])
+            files = hosts.initial_files(host, model, proxy, authorized, keys[host.name])
             client.api.start(hosts.create(client, f"{self.name}-{host.name}", config, files))
 
         in_parallel(create, missing)
         in_parallel(lambda container: container.start(), stopped)
         self._await({host.name: str(host.address) for host in model.hosts})
 
-    def _know(self, model: sites.Site, keys: dict[str, str]) -> None:
+    def _update_known_hosts(self, model: sites.Site, keys: dict[str, str]) -> None:
         """Write the new hosts' public keys into known_hosts, under their address and names."""
         names = {host.name: f"{host.address},{host.name},{host.name}.{model.domain}" for host in model.hosts}
         old = (self.home / "known_hosts").read_text().splitlines()
@@ -321,8 +321,8 @@ class Lab:
     def down(self) -> None:
         """Remove the lab. If it was the last one, also stop the engine and package cache that a lab started."""
         client = engine.connect()
-        if not self.home.exists() and (client is None or not self._everything(client)):
-            say(f"there is no lab '{self.name}' in {self.home.parent}")
+        if not self.home.exists() and (client is None or not self._objects(client)):
+            log_progress(f"there is no lab '{self.name}' in {self.home.parent}")
             return
         if client is None and self.home.exists() and shutil.which("dockerd"):
             client = engine.ensure()
@@ -335,13 +335,13 @@ class Lab:
         home = machine.CHECKOUT / ".lab"
         if home.is_dir() and not any(home.iterdir()):
             home.rmdir()
-        say(f"lab '{self.name}' removed")
+        log_progress(f"lab '{self.name}' removed")
         with _shared_by_labs(mine=True):
             client = engine.connect()
             if client is None or not client.networks.list(filters={"label": "holdfast.lab"}):
                 packages.stop()
                 engine.stop()
-        say(f"kept: downloaded packages ({machine.STATE}), the host image, .venv; `make clean` removes them")
+        log_progress(f"kept: downloaded packages ({machine.STATE}), the host image, .venv; `make clean` removes them")
 
     def clean(self) -> None:
         """Remove all labs of this checkout and, unless another checkout has a lab, the machine's shared resources."""
@@ -350,23 +350,23 @@ class Lab:
         with _shared_by_labs(mine=True):
             client = engine.connect() or (engine.ensure() if shutil.which("dockerd") else None)
             if client is not None and client.networks.list(filters={"label": "holdfast.lab"}):
-                say("keeping the packages and host image: another checkout has a lab on this machine")
+                log_progress("keeping the packages and host image: another checkout has a lab on this machine")
                 return
             if client is not None:
                 for host_image in client.images.list(filters={"label": "holdfast.image=host"}):
                     client.images.remove(str(host_image.id), force=True)
             engine.stop()
             shutil.rmtree(machine.STATE, ignore_errors=True)
-            say("downloaded packages and host images removed")
+            log_progress("downloaded packages and host images removed")
 
     def _remove_objects(self, client: docker.DockerClient, home: str | None = None) -> None:
         state = self._state()
         if state:
-            _end_connections(state["network"])
-        objects = self._everything(client, home)
+            _close_connections(state["network"])
+        objects = self._objects(client, home)
         containers = [item for item in objects if isinstance(item, Container)]
         if containers:
-            say(f"removing {len(containers)} containers of lab '{self.name}'")
+            log_progress(f"removing {len(containers)} containers of lab '{self.name}'")
         in_parallel(lambda container: self._remove_host(client, container), containers)
         for volume in client.volumes.list(filters=self._filters(home)):
             volume.remove(force=True)
@@ -392,9 +392,9 @@ class Lab:
         client = self._client
         router = self._router(client)
         routed = router is not None and router.status == "running"
-        partitions = self._cuts(client) if routed else {}
+        partitions = self._partitions(client) if routed else {}
         proxy = state["packages_proxy"]
-        cached = "is up" if packages.answers(proxy.removeprefix("http://").split(":")[0]) else "is not responding"
+        cached = "is up" if packages.is_listening(proxy.removeprefix("http://").split(":")[0]) else "is not responding"
         print(f"lab {self.name}   site {state['site']}   network {state['network']}   package cache {proxy} {cached}")
         if not routed:
             print("the router is not running, so the zones cannot reach each other: start it with `make lab`")
@@ -467,12 +467,12 @@ class Lab:
         containers = client.containers.list(all=True, filters=self._filters(), ignore_removed=True)
         return next((container for container in containers if "holdfast.router" in container.labels), None)
 
-    def _cuts(self, client: docker.DockerClient) -> dict[str, str]:
+    def _partitions(self, client: docker.DockerClient) -> dict[str, str]:
         # On a busy machine, the engine can lose the output of a short command. This one always prints something.
         for _ in range(5):
             text = self._nft(client, "-j", "list", "ruleset")
             if text:
-                return network.read_cuts(text)
+                return network.read_partitions(text)
         raise LabError(f"cannot read the partitions from the router of lab '{self.name}': nft returned no output")
 
     def zone_cut(self, zone: str, way: str) -> None:
@@ -480,11 +480,11 @@ class Lab:
         self._must_exist()
         client = self._client
         self._zone(client, zone)
-        if way not in network.WAYS:
-            raise LabError(f"WAY={way} is unknown; known: {', '.join(network.WAYS)}")
-        self._nft(client, network.cut_rules({**self._cuts(client), zone: way}, self.zones(client)))
+        if way not in network.DIRECTIONS:
+            raise LabError(f"WAY={way} is unknown; known: {', '.join(network.DIRECTIONS)}")
+        self._nft(client, network.partition_rules({**self._partitions(client), zone: way}, self.zones(client)))
         dropped = {"in": "inbound traffic", "out": "outbound traffic", "both": "traffic in both directions"}
-        say(
+        log_progress(
             f"zone {zone} is partitioned: {dropped[way]} is dropped. You can still reach it over SSH. "
             f"Undo: make zone-heal ZONE={zone}"
         )
@@ -496,18 +496,18 @@ class Lab:
         victims = [container for container in self._zone(client, zone) if container.status == "running"]
         in_parallel(lambda container: container.kill(signal="SIGKILL"), victims)
         names = ", ".join(container.labels["holdfast.host"] for container in victims) or "nothing was running"
-        say(f"zone {zone} is down: {names}. Undo: make zone-heal ZONE={zone}")
+        log_progress(f"zone {zone} is down: {names}. Undo: make zone-heal ZONE={zone}")
 
     def zone_heal(self, zone: str) -> None:
         """Reconnect a zone, start its hosts and wait for SSH."""
         self._must_exist()
         client = self._client
         members = self._zone(client, zone)
-        partitions = {name: way for name, way in self._cuts(client).items() if name != zone}
-        self._nft(client, network.cut_rules(partitions, self.zones(client)))
+        partitions = {name: way for name, way in self._partitions(client).items() if name != zone}
+        self._nft(client, network.partition_rules(partitions, self.zones(client)))
         in_parallel(lambda container: container.start(), [c for c in members if c.status != "running"])
         self._await({c.labels["holdfast.host"]: c.labels["holdfast.address"] for c in members})
-        say(f"zone {zone} is restored: {', '.join(c.labels['holdfast.host'] for c in members)}")
+        log_progress(f"zone {zone} is restored: {', '.join(c.labels['holdfast.host'] for c in members)}")
 
 
 def _shared_by_labs(*, mine: bool) -> AbstractContextManager[None]:
@@ -528,7 +528,7 @@ def _networks_in_use(client: docker.DockerClient) -> list[IPv4Network]:
     return [IPv4Network(cidr, strict=False) for cidr in used]
 
 
-def _end_connections(cidr: str) -> None:
+def _close_connections(cidr: str) -> None:
     """Close this machine's SSH connections to a lab. Ansible's persistent connections outlive a play by an hour."""
     lines = machine.run(["ss", "-Htnp", "dst", cidr]).splitlines()
     for pid in {int(pid) for line in lines for pid in re.findall(r'\("ssh",pid=(\d+)', line)}:

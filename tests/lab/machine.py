@@ -27,7 +27,7 @@ class LabError(Exception):
     """An error that the user can act on; printed without a traceback."""
 
 
-def say(text: str) -> None:
+def log_progress(text: str) -> None:
     """Print a progress line with the seconds since the command started."""
     print(f"[{time.monotonic() - _started:5.1f} s] {text}", file=sys.stderr, flush=True)
 
@@ -52,7 +52,7 @@ def require(programs: dict[str, str]) -> bool:
         return False
     if os.geteuid() != 0 or not shutil.which("apt-get"):
         raise LabError(f"the lab needs {', '.join(missing)}: install them, or run as root on a Debian machine")
-    say(f"installing from the distribution: {' '.join(missing)}")
+    log_progress(f"installing from the distribution: {' '.join(missing)}")
     os.environ.setdefault("DEBIAN_FRONTEND", "noninteractive")
     run(["apt-get", "update", "-q"], what="apt-get update")
     run(["apt-get", "install", "-q", "-y", "--no-install-recommends", *missing], what="apt-get install")
@@ -60,7 +60,7 @@ def require(programs: dict[str, str]) -> bool:
 
 
 #: Sysctls that the kubelet requires (kubernetes/pkg/kubelet/cm). They are machine-wide, so hosts cannot set them.
-NODES = {
+KUBELET_SYSCTLS = {
     "vm/overcommit_memory": 1,
     "kernel/panic": 10,
     "fs/inotify/max_user_watches": 524288,
@@ -72,7 +72,7 @@ def raise_limit(name: str, minimum: int) -> None:
     file = Path("/proc/sys") / name
     if int(file.read_text()) < minimum:
         file.write_text(str(minimum))
-        say(f"{name} of this machine is now {minimum}")
+        log_progress(f"{name} of this machine is now {minimum}")
 
 
 def start(name: str, argv: Sequence[str], *, user: str | None = None) -> int:
@@ -125,7 +125,7 @@ def locked(directory: Path, what: str, *, shared: bool = False) -> Iterator[None
             try:
                 fcntl.flock(handle, kind | fcntl.LOCK_NB)
             except BlockingIOError:
-                say(f"waiting: another command holds the lock on {what}")
+                log_progress(f"waiting: another command holds the lock on {what}")
                 fcntl.flock(handle, kind)
             # The previous holder may have removed the directory, in which case this lock protects nothing.
             if directory.exists() and os.fstat(handle).st_ino == directory.stat().st_ino:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from ipaddress import IPv4Address, IPv4Network
 
-WAYS = ("in", "out", "both")
+DIRECTIONS = ("in", "out", "both")
 TABLE = "lab"
 
 
@@ -60,7 +60,7 @@ def masqueraded(ruleset: str) -> dict[str, IPv4Network]:
     return {table: IPv4Network(cidr) for table, cidr in matches}
 
 
-def cut_rules(cuts: Mapping[str, str], zones: Mapping[str, Sequence[IPv4Network]]) -> str:
+def partition_rules(cuts: Mapping[str, str], zones: Mapping[str, Sequence[IPv4Network]]) -> str:
     """Return the router's nft rules for a set of partitions, as one transaction.
 
     `cuts` maps each zone to a direction: `in` drops its inbound traffic, `out` its outbound traffic. The rules are
@@ -77,7 +77,7 @@ def cut_rules(cuts: Mapping[str, str], zones: Mapping[str, Sequence[IPv4Network]
     return "\n".join([*lines, "    }", "}", ""])
 
 
-def read_cuts(ruleset: str) -> dict[str, str]:
+def read_partitions(ruleset: str) -> dict[str, str]:
     """Return the direction of each partitioned zone, parsed from the router's `nft -j list ruleset`."""
     cuts: dict[str, str] = {}
     for item in json.loads(ruleset)["nftables"]:

@@ -86,7 +86,7 @@ def configuration(address: str, proxy: str, mirror: Path) -> str:
     return "\n".join([*lines, *([f"Proxy: {proxy}"] if proxy else [])]) + "\n"
 
 
-def answers(address: str) -> bool:
+def is_listening(address: str) -> bool:
     """Return whether the cache's port accepts connections."""
     try:
         with socket.create_connection((address, PORT), timeout=1):
@@ -104,7 +104,7 @@ def ensure(client: docker.DockerClient) -> str:
     address = str(bridge.get("Gateway") or bridge["Subnet"].split("/")[0].rsplit(".", 1)[0] + ".1")
     with machine.locked(machine.STATE, "this machine's package cache"):
         if machine.started(NAME) is None:
-            if answers(address):
+            if is_listening(address):
                 raise machine.LabError(f"port {PORT} of {address} is in use by a process that is not a lab's cache")
             if machine.require({NAME: NAME}) and Path("/run/systemd/system").exists():
                 # Installing the package started a system-wide instance with its own settings.
@@ -119,10 +119,10 @@ def _start(address: str) -> None:
         directory.mkdir(parents=True, exist_ok=True)
         machine.run(["chown", NAME, str(directory)])
     (etc / "acng.conf").write_text(configuration(address, upstream_proxy(), MIRROR))
-    machine.say(f"starting the package cache {NAME} on {address}:{PORT} (kept in {machine.STATE}/packages)")
+    machine.log_progress(f"starting the package cache {NAME} on {address}:{PORT} (kept in {machine.STATE}/packages)")
     machine.start(NAME, [f"/usr/sbin/{NAME}", "-c", str(etc)], user=NAME)
     deadline = time.monotonic() + 15
-    while not answers(address):
+    while not is_listening(address):
         if machine.started(NAME) is None or time.monotonic() > deadline:
             raise machine.LabError(f"the package cache did not start: see {machine.STATE}/{NAME}.log")
         time.sleep(0.1)
@@ -131,4 +131,4 @@ def _start(address: str) -> None:
 def stop() -> None:
     """Stop the cache and keep its downloads."""
     if machine.stop(NAME):
-        machine.say("package cache stopped")
+        machine.log_progress("package cache stopped")

@@ -26,7 +26,7 @@ from .lab import Lab
 from .machine import CHECKOUT, LabError
 
 ROOT = CHECKOUT
-PROGRAMS = Path(sys.executable).parent
+BIN_DIRECTORY = Path(sys.executable).parent
 
 
 @dataclass(frozen=True)
@@ -74,14 +74,14 @@ class RunningLab:
 
     def secret(self, path: str) -> str:
         """Read a secret of the lab's site, as its owner would."""
-        return str(self.evaluated(f"lookup('holdfast.platform.secret', '{path}')"))
+        return str(self.evaluate(f"lookup('holdfast.platform.secret', '{path}')"))
 
     def credential(self, path: str) -> tuple[str, str]:
         """Return the current user and password, as an application would read them from its credential file."""
-        credentials = self.evaluated(f"lookup('holdfast.platform.credentials', [{{'secret': '{path}'}}]) | first")
+        credentials = self.evaluate(f"lookup('holdfast.platform.credentials', [{{'secret': '{path}'}}]) | first")
         return str(credentials["user"]), str(credentials["password"])
 
-    def evaluated(self, expression: str) -> Any:
+    def evaluate(self, expression: str) -> Any:
         """Evaluate a Jinja expression in the lab's inventory."""
         argv = [
             "ansible",
@@ -113,13 +113,13 @@ class RunningLab:
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "HOLDFAST_LAB": self.name,
             "HOLDFAST_LAB_HOME": str(self.home),
-            "PATH": f"{PROGRAMS}:{os.environ['PATH']}",
+            "PATH": f"{BIN_DIRECTORY}:{os.environ['PATH']}",
             **more,
         }
 
     def play(self, playbook: Path, *options: str, **environment: str) -> subprocess.CompletedProcess[str]:
         """Run a playbook from the checkout against the lab."""
-        return self.command(PROGRAMS / "ansible-playbook", "-i", self.inventory, playbook, *options, **environment)
+        return self.command(BIN_DIRECTORY / "ansible-playbook", "-i", self.inventory, playbook, *options, **environment)
 
     def make(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         """Run make in the checkout against the lab, as a user would."""
@@ -138,14 +138,14 @@ class RunningLab:
             timeout=1800,
         )
 
-    def killed(self, playbook: Path, *options: str, when: str | Callable[[str], bool], after: float = 0) -> str:
+    def play_and_kill(self, playbook: Path, *options: str, when: str | Callable[[str], bool], after: float = 0) -> str:
         """Run a playbook, then kill the controller and all its descendants. Return the output so far.
 
         The kill happens `after` seconds after the output contains the string `when` or satisfies the predicate `when`.
         Raises LabError if the run ends before that.
         """
         should_kill = when if callable(when) else lambda output: when in output
-        argv: list[Path | str] = [PROGRAMS / "ansible-playbook", "-i", self.inventory, playbook, *options]
+        argv: list[Path | str] = [BIN_DIRECTORY / "ansible-playbook", "-i", self.inventory, playbook, *options]
         with tempfile.NamedTemporaryFile("w") as out:
             run = subprocess.Popen(
                 argv, cwd=ROOT, env=self.environment(PYTHONUNBUFFERED="1"), stdin=subprocess.DEVNULL, stdout=out,
@@ -163,7 +163,7 @@ class RunningLab:
                     time.sleep(0.05)
                 time.sleep(after)
             finally:
-                for pid in _family(run.pid):
+                for pid in _process_tree(run.pid):
                     with suppress(ProcessLookupError):
                         os.kill(pid, signal.SIGKILL)
                 run.wait()
@@ -182,7 +182,7 @@ class RunningLab:
             time.sleep(0.5)
 
 
-def _family(pid: int) -> list[int]:
+def _process_tree(pid: int) -> list[int]:
     """Return a process and all its descendants.
 
     Ansible's workers run in their own sessions, so the process group contains only the parent. An orphaned worker
@@ -192,7 +192,7 @@ def _family(pid: int) -> list[int]:
         children = Path(f"/proc/{pid}/task/{pid}/children").read_text(encoding="ascii").split()
     except OSError:
         return [pid]
-    return [pid, *(member for child in children for member in _family(int(child)))]
+    return [pid, *(member for child in children for member in _process_tree(int(child)))]
 
 
 def running(name: str = "") -> RunningLab:

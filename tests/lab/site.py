@@ -19,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site import mod
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read  # noqa: E402
 
 INVENTORIES = machine.CHECKOUT / "inventories"
-MIRROR = mirror.default()
+MIRROR = mirror.resolve_directory()
 
 
 @dataclass(frozen=True)
@@ -68,7 +68,7 @@ def load(site: str, network: str | None = None) -> Site:
     try:
         if not file.is_file():
             raise machine.LabError(f"SITE={site} is unknown: {file} does not exist; known labs: {_known()}")
-        catalogue.bring(file.parent / "roles")
+        catalogue.add_role_directory(file.parent / "roles")
         model = site_model.build(read(file), catalogue.load(), str(file))
         if not model.lab or model.network is None:
             raise machine.LabError(f"SITE={site} is not a lab: it has its own hosts; known labs: {_known()}")

@@ -21,7 +21,7 @@ PACKAGES = MIRROR / "vendor"
 SERVICES = ("kong", "loki")
 
 
-def lacking(service: str) -> str:
+def unavailable_reason(service: str) -> str:
     """Return why a lab cannot run a service, or an empty string if it can."""
     found = any(PACKAGES.glob(f"{service}_*.deb"))
     return "" if found else f"not available from any registry, and there is no {service}_*.deb in {PACKAGES}"
@@ -29,14 +29,14 @@ def lacking(service: str) -> str:
 
 def ensure(service: str) -> Path:
     """Return the repository's directory, signing it again if its packages have changed. Raises LabError."""
-    if reason := lacking(service):
+    if reason := unavailable_reason(service):
         raise machine.LabError(f"{service}: {reason}")
     packages = sorted(PACKAGES.glob("*.deb"))
     mark = "".join(f"{path.name} {path.stat().st_size} {path.stat().st_mtime_ns}\n" for path in packages)
     with machine.locked(machine.STATE / "vendor", "the vendor package repository"):
         if (PACKAGES / "mark").is_file() and (PACKAGES / "mark").read_text() == mark:
             return PACKAGES
-        machine.require({name: elasticsearch.PROGRAMS[name] for name in ("gpg", "dpkg-scanpackages")})
+        machine.require({name: elasticsearch.BUILD_TOOLS[name] for name in ("gpg", "dpkg-scanpackages")})
         shutil.rmtree(PACKAGES / "dists", ignore_errors=True)
         with tempfile.TemporaryDirectory() as work:
             elasticsearch.publish(Path(work), PACKAGES)
@@ -45,4 +45,4 @@ def ensure(service: str) -> Path:
 
 
 if __name__ == "__main__":
-    sys.exit(lacking(sys.argv[1]) or 0)
+    sys.exit(unavailable_reason(sys.argv[1]) or 0)

@@ -72,7 +72,7 @@ def needles(secrets: Mapping[str, Iterable[str]]) -> dict[str, str]:
     for path, versions in secrets.items():
         for value in versions:
             data = value.encode()
-            forms = {line for line in value.splitlines() if _telling(line)} | {quote(value, safe="")}
+            forms = {line for line in value.splitlines() if _has_secret_material(line)} | {quote(value, safe="")}
             for shift in range(3):
                 encoded = base64.b64encode(b"\0" * shift + data).decode()
                 # The first and last characters include bits of the surrounding data.
@@ -81,7 +81,7 @@ def needles(secrets: Mapping[str, Iterable[str]]) -> dict[str, str]:
     return patterns
 
 
-def _telling(line: str) -> bool:
+def _has_secret_material(line: str) -> bool:
     """Return whether a line contains secret material. All OpenSSH keys start alike (OpenSSH's PROTOCOL.key)."""
     return "-----" not in line and not line.startswith("b3BlbnNzaC1rZXkt")
 
@@ -98,7 +98,7 @@ class Watch:
     def __enter__(self) -> Watch:
         sampler = Path(__file__).with_name("sampler.py")
         self._process = subprocess.Popen(
-            [sys.executable, str(sampler), str(self.file), *spaces(self.lab)], stdin=subprocess.DEVNULL
+            [sys.executable, str(sampler), str(self.file), *pid_namespaces(self.lab)], stdin=subprocess.DEVNULL
         )
         deadline = time.monotonic() + 30
         while not (self.file.exists() and READY in self.file.read_text()):
@@ -116,7 +116,7 @@ class Watch:
         self.file.unlink()
 
 
-def spaces(lab: RunningLab) -> dict[str, str]:
+def pid_namespaces(lab: RunningLab) -> dict[str, str]:
     """Map each PID namespace to its host or to the controller."""
     names = {os.readlink("/proc/self/ns/pid"): "controller"}  # noqa: PTH115
     for name, container in lab.containers.items():
@@ -130,12 +130,12 @@ def in_processes(watch: Watch, needles: Mapping[str, str]) -> list[str]:
 
     Fails if a host was never sampled, because an empty result would then prove nothing.
     """
-    hosts = spaces(watch.lab)
+    hosts = pid_namespaces(watch.lab)
     sampled = {hosts[sample["space"]] for sample in watch.samples}
     assert sampled == set(hosts.values()), f"no process was sampled on {sorted(set(hosts.values()) - sampled)}"
     return sorted(
         {
-            f"{hosts[sample['space']]}: {_program(sample, part)}: {path}"
+            f"{hosts[sample['space']]}: {_describe_process(sample, part)}: {path}"
             for sample in watch.samples
             for part in sample["parts"]
             for path in within(part, needles)
@@ -144,7 +144,7 @@ def in_processes(watch: Watch, needles: Mapping[str, str]) -> list[str]:
     )
 
 
-def _program(sample: Mapping[str, Any], part: str) -> str:
+def _describe_process(sample: Mapping[str, Any], part: str) -> str:
     if sample["kind"] == "cmdline":
         return f"cmdline of process {sample['pid']} ({Path(sample['parts'][0]).name[:40]})"
     return f"environ of process {sample['pid']} of user {sample['user']} ({part.partition('=')[0][:40]})"
@@ -182,7 +182,7 @@ def in_files(places: Iterable[Path], needles: Mapping[str, str]) -> list[str]:
 
 
 @contextlib.contextmanager
-def private() -> Iterator[Path]:
+def private_directory() -> Iterator[Path]:
     """Yield a temporary directory that only this user can access."""
     with tempfile.TemporaryDirectory(prefix="holdfast-leaks-") as directory:
         yield Path(directory)

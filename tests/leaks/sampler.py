@@ -21,8 +21,8 @@ from types import FrameType
 #: Written after every process that existed at startup has been sampled.
 READY = "{}\n"
 PAUSE = 0.003
-YOUNG = 0.5
-AGAIN = 0.1
+NEW_PROCESS_SECONDS = 0.5
+RESAMPLE_SECONDS = 0.1
 
 
 def main(file: str, *namespaces: str) -> None:
@@ -44,8 +44,8 @@ def main(file: str, *namespaces: str) -> None:
             for pid in known.keys() - pids:
                 del known[pid]
             for pid in pids - {own_pid}:
-                first, last, space = known.get(pid, (now, now - AGAIN, ""))
-                if now - first > YOUNG and (space not in namespaces or now - last < AGAIN):
+                first, last, space = known.get(pid, (now, now - RESAMPLE_SECONDS, ""))
+                if now - first > NEW_PROCESS_SECONDS and (space not in namespaces or now - last < RESAMPLE_SECONDS):
                     continue
                 try:
                     space = space or os.readlink(f"/proc/{pid}/ns/pid")  # noqa: PTH115

@@ -23,11 +23,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site import fac
 FILES = Path(__file__).parent
 PARTS = ("roles", "molecule")
 #: Names that Ansible or a site already uses for variables, tags and groups.
-RESERVED = {"ansible", "localhost", *catalogue.RESERVED, *facts.WORDS, *plays.SPECIAL}
+RESERVED = {"ansible", "localhost", *catalogue.RESERVED, *facts.SETTING_PREFIXES, *plays.SPECIAL_TAGS}
 GROUPS = ("pool_", "tier_", "zone_")
 
 
-def refused(name: str, root: Path) -> str:
+def name_error(name: str, root: Path) -> str:
     """Return why a service cannot have this name in a checkout, or an empty string if it can."""
     if not name:
         return "name the service, such as NAME=shop"
@@ -43,7 +43,7 @@ def refused(name: str, root: Path) -> str:
     return f"{taken} already exists" if taken else ""
 
 
-def lay_down(name: str, root: Path) -> list[Path]:
+def scaffold(name: str, root: Path) -> list[Path]:
     """Write the files of a new service into a checkout and return their relative paths."""
     created = []
     for part in PARTS:
@@ -57,10 +57,10 @@ def lay_down(name: str, root: Path) -> list[Path]:
 
 def main(name: str, root: Path = ROOT) -> int:
     """Create the service, or print why it cannot be created and return 2."""
-    if reason := refused(name, root):
+    if reason := name_error(name, root):
         print(f"error: NAME={name}: {reason}", file=sys.stderr)
         return 2
-    print("\n".join(map(str, lay_down(name, root))))
+    print("\n".join(map(str, scaffold(name, root))))
     print(f"\nTry it: make test SCENARIO={name}")
     return 0
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.changed import Concerned, concerned, explain, main
+from tests.changed import Affected, explain, find_affected, main
 from tests.scenarios import Scenario
 
 PLUGINS = "from ansible_collections.holdfast.platform.plugins"
@@ -90,16 +90,18 @@ ALL = ["cache", "queue", "whole"]
     ],
 )
 def test_change_selects_the_affected_scenarios(changed: str, scenarios: list[str]) -> None:
-    assert list(concerned([changed], FILES).scenarios) == scenarios
+    assert list(find_affected([changed], FILES).scenarios) == scenarios
 
 
 def test_selection_reason_is_the_shortest_dependency_path() -> None:
     changed = ["plugins/module_utils/_cache.py", "docs/site.md"]
-    assert concerned(changed, FILES).scenarios["cache"] == (
+    assert find_affected(changed, FILES).scenarios["cache"] == (
         "plugins/module_utils/_cache.py, used by plugins/modules/cache_state.py, roles/cache"
     )
-    assert concerned([*changed, "molecule/cache/verify.yml"], FILES).scenarios["cache"] == "molecule/cache/verify.yml"
-    assert concerned([], FILES) == Concerned({}, {})
+    assert (
+        find_affected([*changed, "molecule/cache/verify.yml"], FILES).scenarios["cache"] == "molecule/cache/verify.yml"
+    )
+    assert find_affected([], FILES) == Affected({}, {})
 
 
 @pytest.mark.parametrize(
@@ -119,13 +121,13 @@ def test_selection_reason_is_the_shortest_dependency_path() -> None:
     ],
 )
 def test_a_change_selects_integration_tests(changed: str, tests: list[str]) -> None:
-    assert list(concerned([changed], FILES).integration) == [f"tests/integration/{test}" for test in tests]
+    assert list(find_affected([changed], FILES).integration) == [f"tests/integration/{test}" for test in tests]
 
 
 def test_listing_shows_scenario_durations_and_their_total(monkeypatch: pytest.MonkeyPatch) -> None:
     known = {"cache": Scenario("cache", 7), "queue": Scenario("queue"), "whole": Scenario("whole", 12)}
     monkeypatch.setattr("tests.scenarios.load", lambda: known)
-    assert list(explain(Concerned(dict.fromkeys(known, "a.yml"), {"test_x.py": "b.py"}))) == [
+    assert list(explain(Affected(dict.fromkeys(known, "a.yml"), {"test_x.py": "b.py"}))) == [
         "scenario cache (7 min): a.yml",
         "scenario queue (not measured): a.yml",
         "scenario whole (12 min): a.yml",

@@ -26,7 +26,7 @@ def test_scaffolded_service_passes_the_convention_tests(tmp_path: Path) -> None:
             shutil.copy2(ROOT / name, tmp_path / name, follow_symlinks=False)
     subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
     assert main("shop", tmp_path) == 0
-    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/unit/house"]
+    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "tests/unit/conventions"]
     result = subprocess.run(
         [*command, "-k", "shop or not (md or roles)"], cwd=tmp_path, capture_output=True, text=True, check=False
     )

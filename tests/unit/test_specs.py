@@ -9,7 +9,7 @@ from pathlib import Path
 
 import yaml
 
-from tests.specs import written
+from tests.specs import render_specification
 
 
 def test_argument_specs_are_generated_from_defaults_and_comments(tmp_path: Path) -> None:
@@ -37,7 +37,7 @@ argument_specs:
     for name, text in files.items():
         (tmp_path / name).parent.mkdir()
         (tmp_path / name).write_text(text)
-    assert yaml.safe_load(written(tmp_path))["argument_specs"] == {
+    assert yaml.safe_load(render_specification(tmp_path))["argument_specs"] == {
         "main": {
             "options": {
                 "shop_port": {"description": "Port of the shop, for all.", "type": "int", "default": 8443},

@@ -7,21 +7,21 @@ from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
 
-from molecule.prometheus.conftest import SERVERS, Watch
+from molecule.prometheus.conftest import SERVERS, Monitoring
 from tests.alerts import rules
 from tests.alerts.__main__ import attempt
 from tests.alerts.faults import OUTAGES
 
 
-def test_outages_are_reported_and_resolved(watch: Watch) -> None:
+def test_outages_are_reported_and_resolved(watch: Monitoring) -> None:
     critical_rules = {
-        rule["alert"]: rule for rule in rules.critical(watch.lab.evaluated("lookup('holdfast.platform.alert_rules')"))
+        rule["alert"]: rule for rule in rules.critical(watch.lab.evaluate("lookup('holdfast.platform.alert_rules')"))
     }
     watch.lab.run("data-b1", "systemd-run --unit=broken /bin/false")
     try:
         with ThreadPoolExecutor() as pool:
             results = list(pool.map(lambda fault: attempt(watch.lab, watch.pager, fault, critical_rules), OUTAGES))
         assert [line for passed, line in results if not passed] == []
-        assert watch.asked(SERVERS[0], 'ALERTS{alertname="UnitFailed", host="data-b1", name="broken.service"}')
+        assert watch.query(SERVERS[0], 'ALERTS{alertname="UnitFailed", host="data-b1", name="broken.service"}')
     finally:
         watch.lab.run("data-b1", "systemctl reset-failed broken")

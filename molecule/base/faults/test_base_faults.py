@@ -23,8 +23,8 @@ OWNED = (
 
 # Changes that a run would make if it did not validate first: a new account and a new host name.
 KEY = "ssh-ed25519 AAAA ada@laptop"
-NEWCOMER = {"newcomer": {"keys": [KEY]}}
-FRESH = {"base_users": NEWCOMER, "__base_name": "renamed"}
+NEW_USER = {"newcomer": {"keys": [KEY]}}
+PENDING_CHANGES = {"base_users": NEW_USER, "__base_name": "renamed"}
 
 
 def fingerprint(lab: RunningLab) -> str:
@@ -46,8 +46,8 @@ def run(lab: RunningLab, variables: dict[str, object], *options: str) -> subproc
         ({"base_firewall_flows": [{"port": "https?", "protocol": "tcp", "sources": ["10.0.0.0/8"]}]}, "nft"),
         ({"base_firewall_flows": [{"port": 80, "protocol": "tcp", "sources": ["10.0.0/8/8"]}]}, "10.0.0/8/8"),
         ({"base_ssh_tries": -1}, "sshd -t` exited"),
-        ({"base_users": {**NEWCOMER, "ada": {"keys": ["not a key"]}}}, "ada.keys[0]"),
-        ({"base_users": {**NEWCOMER, "Ada": {"keys": [KEY]}}}, "'Ada' is no user name"),
+        ({"base_users": {**NEW_USER, "ada": {"keys": ["not a key"]}}}, "ada.keys[0]"),
+        ({"base_users": {**NEW_USER, "Ada": {"keys": [KEY]}}}, "'Ada' is no user name"),
         ({"base_journal_size": "{{ no_such_variable }}"}, "no_such_variable"),
     ],
     ids=[
@@ -60,19 +60,21 @@ def run(lab: RunningLab, variables: dict[str, object], *options: str) -> subproc
         "undefined variable",
     ],
 )
-def test_a_mistake_changes_nothing_and_is_named(lab: RunningLab, variables: dict[str, object], reason: str) -> None:
+def test_invalid_setting_is_reported_and_changes_nothing(
+    lab: RunningLab, variables: dict[str, object], reason: str
+) -> None:
     before = fingerprint(lab)
-    result = run(lab, FRESH | variables)
+    result = run(lab, PENDING_CHANGES | variables)
     assert result.returncode != 0
     assert reason in result.stdout + result.stderr
     assert fingerprint(lab) == before
 
 
 @pytest.mark.contract
-def test_whoever_locks_the_controller_out_is_rolled_back(lab: RunningLab) -> None:
+def test_controller_lockout_is_rolled_back(lab: RunningLab) -> None:
     before = fingerprint(lab)
     started = time.monotonic()
-    result = run(lab, FRESH | {"site_admin": ["192.0.2.1"], "base_confirm_within": 15})
+    result = run(lab, PENDING_CHANGES | {"site_admin": ["192.0.2.1"], "base_confirm_within": 15})
     assert result.returncode != 0, result.stdout
     while lab.ssh(HOST, "true", check=False).returncode:
         assert time.monotonic() - started < 90, "still locked out"
@@ -81,14 +83,14 @@ def test_whoever_locks_the_controller_out_is_rolled_back(lab: RunningLab) -> Non
     assert run(lab, {}).returncode == 0
 
 
-def test_a_change_by_hand_is_undone(lab: RunningLab) -> None:
+def test_manual_change_is_reverted(lab: RunningLab) -> None:
     before = fingerprint(lab)
     lab.ssh(HOST, "echo '# by hand' | sudo tee -a /etc/chrony/chrony.conf; sudo chmod 644 /etc/sudoers.d/10-holdfast")
     assert run(lab, {}).returncode == 0
     assert fingerprint(lab) == before
 
 
-def test_an_administrator_comes_and_goes(lab: RunningLab, tmp_path: Path) -> None:
+def test_administrator_is_added_and_removed(lab: RunningLab, tmp_path: Path) -> None:
     key = tmp_path / "ada"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
     public = key.with_suffix(".pub").read_text(encoding="utf-8").strip()
@@ -101,7 +103,7 @@ def test_an_administrator_comes_and_goes(lab: RunningLab, tmp_path: Path) -> Non
     assert subprocess.run(login, capture_output=True, text=True, check=False).returncode == 255
 
 
-def test_a_repository_comes_and_goes(lab: RunningLab) -> None:
+def test_repository_is_added_and_removed(lab: RunningLab) -> None:
     uri = lab.ssh(HOST, "grep -rhoE 'https?://[^ ]+' /etc/apt/sources.list*").stdout.split()[0]
     key = lab.ssh(HOST, "ls /usr/share/keyrings/debian-archive-keyring.*").stdout.split()[0]
     declared = {"mirror": {"uris": uri, "suites": "trixie", "components": ["main", "contrib"], "key": key}}

@@ -13,7 +13,7 @@ from pathlib import Path
 from tests.lab.running import ROOT, RunningLab
 
 
-def test_a_living_site_gets_no_new_secrets(lab: RunningLab, tmp_path: Path) -> None:
+def test_deployed_site_gets_no_new_secrets(lab: RunningLab, tmp_path: Path) -> None:
     original, lost = lab.lab.home / "secrets", tmp_path / "secrets"
     host = min(lab.containers)
 

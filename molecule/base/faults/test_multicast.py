@@ -56,7 +56,7 @@ print(*sorted(heard))
 """
 
 
-def test_a_host_hears_what_keeps_its_addresses_and_groups(lab: RunningLab, tmp_path: Path) -> None:
+def test_firewall_accepts_dhcpv6_mld_and_igmp(lab: RunningLab, tmp_path: Path) -> None:
     rules = lab.run("app-c1", "cat /etc/nftables.d/holdfast.nft")
     for name, text in {"rules": rules, "router.py": ROUTER, "host.py": HOST}.items():
         (tmp_path / name).write_text(text, encoding="utf-8")

@@ -37,7 +37,7 @@ done
 """
 
 
-def test_a_published_port_is_open_for_whom_a_flow_lets_in(lab: RunningLab, tmp_path: Path) -> None:
+def test_published_port_is_open_only_if_a_flow_allows_it(lab: RunningLab, tmp_path: Path) -> None:
     rules = lab.run("app-c1", "cat /etc/nftables.d/holdfast.nft")
     allowed = re.search(r"ip saddr { ([0-9.]+).* tcp dport 22 accept", rules)
     assert allowed

@@ -9,16 +9,16 @@ from pathlib import Path
 
 import pytest
 
-from tests.handed_out import handed_out
+from tests.awx_inventory import write_awx_inventory
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 pytestmark = [pytest.mark.contract, pytest.mark.long, pytest.mark.full]
 
 
-def test_a_job_for_each_host_finds_nothing_to_change(lab: RunningLab, tmp_path: Path) -> None:
-    good(lab.play(ROOT / "playbooks/site.yml"))
-    listed = good(lab.command("ansible-inventory", "-i", lab.inventory, "--list", "--export"))
+def test_one_job_per_host_changes_nothing(lab: RunningLab, tmp_path: Path) -> None:
+    assert_succeeded(lab.play(ROOT / "playbooks/site.yml"))
+    listed = assert_succeeded(lab.command("ansible-inventory", "-i", lab.inventory, "--list", "--export"))
     for host in lab.containers:
-        job = handed_out(listed, [host], tmp_path / host)
-        unchanged(lab.command("ansible-playbook", "-i", job, "playbooks/site.yml", "--diff"))
+        job = write_awx_inventory(listed, [host], tmp_path / host)
+        assert_unchanged(lab.command("ansible-playbook", "-i", job, "playbooks/site.yml", "--diff"))

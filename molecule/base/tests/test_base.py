@@ -13,7 +13,7 @@ def test_names_resolve(host: Host) -> None:
         assert host.run("getent hosts %s", name).rc == 0, name
 
 
-def test_sshd_takes_keys_only(host: Host) -> None:
+def test_sshd_accepts_keys_only(host: Host) -> None:
     settings = host.run("sudo sshd -T").stdout.splitlines()
     for line in (
         "passwordauthentication no",
@@ -24,22 +24,22 @@ def test_sshd_takes_keys_only(host: Host) -> None:
         assert line in settings
 
 
-def test_the_journal_is_kept_and_bounded(host: Host) -> None:
+def test_journal_is_persistent_and_size_limited(host: Host) -> None:
     assert host.file("/var/log/journal").is_directory
     assert "SystemMaxUse=1G" in host.run("systemd-analyze cat-config systemd/journald.conf").stdout
 
 
-def test_time_is_kept(host: Host) -> None:
+def test_chrony_is_running_and_enabled(host: Host) -> None:
     assert host.service("chrony").is_running
     assert host.service("chrony").is_enabled
 
 
-def test_kernel_settings_are_in_force(host: Host) -> None:
+def test_kernel_settings_are_applied(host: Host) -> None:
     assert host.sysctl("net.ipv4.tcp_syncookies") == 1
     assert host.sysctl("net.ipv4.conf.all.accept_redirects") == 0
 
 
-def test_security_updates_leave_clustered_services_alone(host: Host) -> None:
+def test_security_updates_exclude_clustered_services(host: Host) -> None:
     settings = host.run("apt-config dump Unattended-Upgrade").stdout
     clustered = host.check_output("hostname").startswith("data")
     assert ('Unattended-Upgrade::Package-Blacklist:: "etcd-.*"' in settings) == clustered
@@ -47,9 +47,9 @@ def test_security_updates_leave_clustered_services_alone(host: Host) -> None:
     assert host.run("sudo unattended-upgrade --dry-run").rc == 0
 
 
-def test_nobody_else_can_read_what_sudo_grants(host: Host) -> None:
+def test_sudoers_file_is_not_world_readable(host: Host) -> None:
     assert host.run("sudo stat -c %a /etc/sudoers.d/10-holdfast").stdout.strip() == "440"
 
 
-def test_the_site_authority_is_there_for_clients(host: Host) -> None:
+def test_site_ca_certificate_is_installed(host: Host) -> None:
     assert host.run("openssl x509 -in /etc/holdfast/ca.crt -noout -subject").rc == 0

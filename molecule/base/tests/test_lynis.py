@@ -20,7 +20,7 @@ cat /var/log/lynis-report.dat
 
 
 @pytest.mark.full
-def test_no_warning_stands_without_a_reason(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
+def test_every_warning_has_a_documented_reason(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
     page = (ROOT / "docs/security-benchmarks.md").read_text(encoding="utf-8")
     reasons = set(re.findall(r"^\| `([A-Z]+-\d+)` \| .+ \|$", page, re.MULTILINE))
     report = lab.run(HOST, AUDIT, timeout=900)

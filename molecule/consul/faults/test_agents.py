@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import json
 
-from molecule.consul.conftest import Consul, shop
-from tests.runs import good
+from molecule.consul.conftest import Consul, shop_token
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 HOST = "app-c1"
@@ -19,39 +19,39 @@ def services(consul: Consul) -> set[str]:
     return set((consul.api(f"catalog/node/{HOST}") or {}).get("Services", ()))
 
 
-def test_services_that_were_registered_without_a_token_stay(consul: Consul) -> None:
+def test_anonymously_registered_services_are_preserved(consul: Consul) -> None:
     """The first run configures the agent's tokens as earlier releases did, and adds a setting that needs a restart."""
     lab = consul.lab
     legacy_settings = {
         "consul_agent_anonymous_registration": True,
         "consul_agent_settings": {"node_meta": {"rack": "r7"}},
     }
-    good(consul.play("site", "-e", json.dumps(legacy_settings), tags="consul_agent"))
+    assert_succeeded(consul.play("site", "-e", json.dumps(legacy_settings), tags="consul_agent"))
     eventually(lambda: consul.api(f"catalog/node/{HOST}")["Node"]["Meta"].get("rack") == "r7", 30, "node_meta is set")
-    assert consul.resolves("shop.service.consul", HOST) == {lab.address(HOST)}
+    assert consul.resolve("shop.service.consul", HOST) == {lab.address(HOST)}
     lab.run(HOST, REGISTER.format("shop -id legacy"))
 
     result = consul.play("site", tags="consul_agent")
-    assert "registered that way: shop." in " ".join((good(result) + result.stderr).split())
+    assert "registered that way: shop." in " ".join((assert_succeeded(result) + result.stderr).split())
     eventually(lambda: services(consul) == {"shop", "legacy"}, 30, "both services are in the catalog")
     lab.run(HOST, REGISTER.format("shop -id legacy"))
 
-    lab.run(HOST, f"CONSUL_HTTP_TOKEN=$(cat) {REGISTER.format('shop -id legacy')}", shop(consul))
-    good(consul.play("site", tags="consul_agent"))
+    lab.run(HOST, f"CONSUL_HTTP_TOKEN=$(cat) {REGISTER.format('shop -id legacy')}", shop_token(consul))
+    assert_succeeded(consul.play("site", tags="consul_agent"))
     register_command = REGISTER.format("postgresql")
     eventually(lambda: "Permission denied" in lab.run(HOST, register_command, check=False), 10, "a token is required")
     assert services(consul) == {"shop", "legacy"}
-    lab.run(HOST, "CONSUL_HTTP_TOKEN=$(cat) consul services deregister -id legacy", shop(consul))
+    lab.run(HOST, "CONSUL_HTTP_TOKEN=$(cat) consul services deregister -id legacy", shop_token(consul))
 
 
-def test_a_removed_agent_takes_its_services_along(consul: Consul) -> None:
+def test_removing_an_agent_deregisters_its_services(consul: Consul) -> None:
     try:
-        good(consul.play("remove", "-e", f"remove_host={HOST}", tags="consul_agent"))
+        assert_succeeded(consul.play("remove", "-e", f"remove_host={HOST}", tags="consul_agent"))
         assert consul.lab.run(HOST, "systemctl is-enabled consul", check=False) == "disabled\n"
         assert HOST not in consul.cli("members")
         assert services(consul) == set()
-        assert consul.whole()
+        assert consul.is_healthy()
     finally:
-        good(consul.play("site", tags="consul_agent"))
+        assert_succeeded(consul.play("site", tags="consul_agent"))
     # Only the token in the service's definition allows this.
     eventually(lambda: services(consul) == {"shop"}, 90, "the agent registers its service again")

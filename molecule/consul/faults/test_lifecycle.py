@@ -10,7 +10,7 @@ from pathlib import Path
 
 from molecule.consul import lifecycle
 from molecule.consul.conftest import Consul
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 
 def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> None:
@@ -34,11 +34,11 @@ def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> 
             files = [] if stage == "deleted" else [str(export)]
             declared.write_text(json.dumps({**lifecycle.variables(stage), "consul_kv_files": files}))
             result = consul.play("site", "--diff", "-e", f"@{declared}")
-            assert "no longer declared" not in good(result) + result.stderr, stage
+            assert "no longer declared" not in assert_succeeded(result) + result.stderr, stage
             assert lifecycle.differences(consul.api, stage) == [], stage
             imported = {item["Key"]: item["Value"] for item in consul.api("kv/brought/?recurse")}
             assert imported == (original if files else {"brought/flagged": "MQ=="}), stage
         assert consul.api("kv/brought/flagged")[0]["Flags"] == 42
         assert consul.cli("kv get till/by-hand") == "1"
     finally:
-        good(consul.play("site"))
+        assert_succeeded(consul.play("site"))

@@ -10,13 +10,13 @@ import time
 
 import pytest
 
-from molecule.consul.conftest import EMPTY, MEMBERS, Consul
-from tests.runs import good
+from molecule.consul.conftest import MEMBERS, WIPE_DATA, Consul
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 
 @pytest.mark.contract
-def test_the_next_leader_takes_writes_within_seconds(consul: Consul) -> None:
+def test_a_new_leader_accepts_writes_within_seconds(consul: Consul) -> None:
     leader = consul.leader()
     other = next(host for host in MEMBERS if host != leader)
     consul.cli("kv put test/before 1", other)
@@ -28,8 +28,8 @@ def test_the_next_leader_takes_writes_within_seconds(consul: Consul) -> None:
         assert consul.cli("kv get test/before", other) == "1"
     finally:
         consul.lab.run(leader, "systemctl start consul")
-    eventually(lambda: consul.whole(other), 60, "all servers are voters again")
-    good(consul.play("verify"))
+    eventually(lambda: consul.is_healthy(other), 60, "all servers are voters again")
+    assert_succeeded(consul.play("verify"))
 
 
 @pytest.mark.contract
@@ -45,27 +45,27 @@ def test_no_server_stops_while_another_is_down(consul: Consul) -> None:
         assert consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul") == started_at
     finally:
         consul.lab.run("data-c1", "systemctl start consul")
-    eventually(consul.whole, 60, "all servers are voters again")
-    good(consul.play("site"))
+    eventually(consul.is_healthy, 60, "all servers are voters again")
+    assert_succeeded(consul.play("site"))
 
 
 @pytest.mark.full
-def test_the_last_server_recovers_the_cluster(consul: Consul) -> None:
+def test_one_surviving_server_recovers_from_quorum_loss(consul: Consul) -> None:
     """Follow the quorum loss recovery procedure in docs/services/consul.md."""
     consul.cli("kv put test/survives 1")
     eventually(lambda: consul.cli("kv get -stale test/survives") == "1", 10, "the write reaches data-a1")
     for host in MEMBERS[1:]:
-        consul.lab.run(host, EMPTY)
+        consul.lab.run(host, WIPE_DATA)
     node = consul.lab.run("data-a1", "systemctl stop consul; cat /var/lib/consul/node-id").strip()
     peers = json.dumps([{"id": node, "address": f"{consul.lab.address('data-a1')}:8300", "non_voter": False}])
     file = "/var/lib/consul/raft/peers.json"
     consul.lab.run("data-a1", f"cat > {file}; chown consul: {file}; systemctl start consul", peers)
     eventually(lambda: consul.cli("kv get test/survives") == "1", 60, "the survivor is the leader")
-    good(consul.play("site"))
-    eventually(consul.whole, 90, "all servers are voters again")
+    assert_succeeded(consul.play("site"))
+    eventually(consul.is_healthy, 90, "all servers are voters again")
 
 
-def test_all_hosts_come_back_after_a_power_failure(consul: Consul) -> None:
+def test_all_hosts_recover_after_a_power_failure(consul: Consul) -> None:
     """The agent boots while no server is running, and the first server boots without quorum."""
     lab, hosts = consul.lab, ("app-c1", *MEMBERS)
     for host in hosts:
@@ -78,8 +78,8 @@ def test_all_hosts_come_back_after_a_power_failure(consul: Consul) -> None:
     finally:
         for host in hosts:
             lab.start(host)
-    eventually(consul.whole, 120, "all servers are voters again")
-    eventually(lambda: consul.resolves("shop.service.consul", "app-c1") == {lab.address("app-c1")}, 120, "shop is back")
+    eventually(consul.is_healthy, 120, "all servers are voters again")
+    eventually(lambda: consul.resolve("shop.service.consul", "app-c1") == {lab.address("app-c1")}, 120, "shop is back")
     members = {lab.address(host) for host in MEMBERS}
     for host in (*hosts, "backup-a1"):
-        eventually(lambda host=host: consul.resolves("etcd.service.consul", host) == members, 60, "etcd is back")
+        eventually(lambda host=host: consul.resolve("etcd.service.consul", host) == members, 60, "etcd is back")

@@ -9,15 +9,15 @@ import re
 
 import pytest
 
-from molecule.consul.conftest import EMPTY, MEMBERS, Consul, shop
-from tests.runs import good
+from molecule.consul.conftest import MEMBERS, WIPE_DATA, Consul, shop_token
+from tests.runs import assert_succeeded
 
 
-def test_a_restore_brings_back_keys_and_keeps_todays_tokens(consul: Consul) -> None:
+def test_a_restore_recovers_keys_and_preserves_current_tokens(consul: Consul) -> None:
     consul.cli("kv put test/restored before")
     deleted = consul.api("acl/token", "PUT", {"Description": "deleted since"})
     narrowed = consul.api("acl/token", "PUT", {"Policies": [{"Name": "shop"}]})
-    good(consul.play("backup"))
+    assert_succeeded(consul.play("backup"))
     keys = len(consul.api("kv/?keys"))
     consul.cli("kv put test/restored after")
     consul.api(f"acl/token/{deleted['AccessorID']}", "DELETE")
@@ -27,9 +27,9 @@ def test_a_restore_brings_back_keys_and_keeps_todays_tokens(consul: Consul) -> N
     new = consul.api("acl/token", "PUT", {"Roles": [{"Name": "by-hand"}]})
 
     result = consul.play("restore")
-    output = good(result) + result.stderr
+    output = assert_succeeded(result) + result.stderr
     assert consul.cli("kv get test/restored", token=new["SecretID"]) == "before"
-    assert consul.cli("kv get shop/limits/orders", token=shop(consul)) == "100"
+    assert consul.cli("kv get shop/limits/orders", token=shop_token(consul)) == "100"
     assert "Permission denied" in consul.cli("kv get shop/limits/orders", token=narrowed["SecretID"], check=False)
     assert deleted["AccessorID"] in output
     assert deleted["SecretID"] not in output
@@ -38,31 +38,31 @@ def test_a_restore_brings_back_keys_and_keeps_todays_tokens(consul: Consul) -> N
 
 
 @pytest.mark.full
-def test_all_data_are_lost(consul: Consul) -> None:
+def test_restore_after_total_data_loss(consul: Consul) -> None:
     consul.cli("kv put test/restored before")
-    good(consul.play("backup"))
+    assert_succeeded(consul.play("backup"))
     for host in MEMBERS:
-        consul.lab.run(host, EMPTY)
+        consul.lab.run(host, WIPE_DATA)
     refused = consul.play("site")
     assert refused.returncode == 2
     assert "the stores hold copies of an older consul" in refused.stdout
-    good(consul.play("restore"))
+    assert_succeeded(consul.play("restore"))
     assert consul.cli("kv get test/restored") == "before"
-    good(consul.play("site"))
-    good(consul.play("verify"))
+    assert_succeeded(consul.play("site"))
+    assert_succeeded(consul.play("verify"))
 
 
 @pytest.mark.full
-def test_the_backup_of_a_new_empty_cluster_is_not_taken_unasked(consul: Consul) -> None:
+def test_a_new_empty_cluster_backup_is_not_restored_by_default(consul: Consul) -> None:
     consul.cli("kv put test/restored before")
-    good(consul.play("backup"))
+    assert_succeeded(consul.play("backup"))
     for host in MEMBERS:
-        consul.lab.run(host, f"{EMPTY}; systemctl stop holdfast-backup-consul.timer")
+        consul.lab.run(host, f"{WIPE_DATA}; systemctl stop holdfast-backup-consul.timer")
     loss = re.findall(r"site_give_up=(consul/\w+)", consul.play("site").stdout)[0]
-    good(consul.play("site", "-e", f"site_give_up={loss}"))
-    good(consul.play("backup"))
+    assert_succeeded(consul.play("site", "-e", f"site_give_up={loss}"))
+    assert_succeeded(consul.play("backup"))
     refused = consul.play("restore")
     assert refused.returncode == 2
     assert "backups of more than one Consul cluster" in refused.stdout
-    good(consul.play("restore", "-e", re.findall(r"consul_restore_time=\w+", refused.stdout)[0]))
+    assert_succeeded(consul.play("restore", "-e", re.findall(r"consul_restore_time=\w+", refused.stdout)[0]))
     assert consul.cli("kv get test/restored") == "before"

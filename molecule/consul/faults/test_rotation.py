@@ -9,8 +9,8 @@ import json
 
 import pytest
 
-from molecule.consul.conftest import Consul, shop
-from tests.runs import good
+from molecule.consul.conftest import Consul, shop_token
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 #: Reads a key about ten times a second, each time over a new connection and with the token currently in the file.
@@ -39,13 +39,13 @@ print(json.dumps([found, wrong]))
         pytest.param("pki/ca", marks=pytest.mark.full),
     ],
 )
-def test_no_read_fails_while_secrets_change(consul: Consul, secrets: str) -> None:
-    old, management = shop(consul), consul.lab.secret("consul/management")
+def test_no_read_fails_during_rotation(consul: Consul, secrets: str) -> None:
+    old, management = shop_token(consul), consul.lab.secret("consul/management")
     url = f"https://{consul.lab.address('data-b1')}:8501/v1/kv/shop/limits/orders?raw"
     start = f"rm -f /run/reader-*; cat > /run/reader.py; nohup python3 /run/reader.py '{url}' > /run/reader-done 2>&1 &"
     consul.lab.run("app-c1", start, READER)
     try:
-        good(consul.lab.make("rotate", f"SECRET={secrets}"))
+        assert_succeeded(consul.lab.make("rotate", f"SECRET={secrets}"))
     finally:
         consul.lab.run("app-c1", "touch /run/reader-stop")
         vars(consul).pop("management", None)  # the cached token
@@ -55,7 +55,7 @@ def test_no_read_fails_while_secrets_change(consul: Consul, secrets: str) -> Non
     assert reads > 50
     assert errors == []
     if "consul/shop" in secrets:
-        assert shop(consul) != old
+        assert shop_token(consul) != old
         for token in (old, management):
             assert "ACL not found" in consul.cli("kv get shop/limits/orders", token=token, check=False)
-    good(consul.play("verify"))
+    assert_succeeded(consul.play("verify"))

@@ -11,8 +11,8 @@ from datetime import datetime
 
 import pytest
 
-from molecule.consul.conftest import Consul, shop
-from tests.runs import good
+from molecule.consul.conftest import Consul, shop_token
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 #: Waits for the next value of a key with a blocking query, and prints it with the time. Standard input: URL and token.
@@ -34,22 +34,22 @@ print(json.dumps([value, time.time()]), flush=True)
 KEY = "shop/limits/orders"
 
 
-def test_a_change_reaches_who_waits_for_it_and_says_who_made_it(
-    consul: Consul, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_change_reaches_a_watcher_and_records_its_author(consul: Consul, capsys: pytest.CaptureFixture[str]) -> None:
     lab, read_output = consul.lab, "cat /run/watcher-said"
     url = f"https://{lab.address('data-b1')}:8501/v1/kv/{KEY}"
     lab.run("app-c1", "cat > /run/watcher.py", WATCHER)
     start = "umask 077; cat > /run/given; nohup python3 /run/watcher.py < /run/given > /run/watcher-said 2>&1 &"
-    lab.run("app-c1", f"{start} sleep 1; rm /run/given", json.dumps([url, shop(consul)]))
+    lab.run("app-c1", f"{start} sleep 1; rm /run/given", json.dumps([url, shop_token(consul)]))
     eventually(lambda: "waits" in lab.run("app-c1", read_output), 20, "the watcher is waiting")
     try:
-        good(consul.play("site", "-e", json.dumps({"consul_kv": {KEY: 200, "shop/features/new-checkout": True}})))
+        assert_succeeded(
+            consul.play("site", "-e", json.dumps({"consul_kv": {KEY: 200, "shop/features/new-checkout": True}}))
+        )
         value, seen_at = json.loads(
             eventually(lambda: lab.run("app-c1", read_output).splitlines()[1], 20, "the watcher sees the change")
         )
         assert value == "200"
-        site_name = lab.evaluated("site_name")
+        site_name = lab.evaluate("site_name")
         newest = consul.cli(f"kv get -keys holdfast/{site_name}/changes/").splitlines()[-1]
         entry = json.loads(consul.cli(f"kv get {newest}"))
         assert entry["who"].startswith(f"{getpass.getuser()}@")
@@ -58,4 +58,4 @@ def test_a_change_reaches_who_waits_for_it_and_says_who_made_it(
             latency = seen_at - datetime.fromisoformat(entry["time"]).timestamp()
             print(f"\nthe watcher saw the change {latency * 1000:.0f} ms after the write started")
     finally:
-        good(consul.play("site"))
+        assert_succeeded(consul.play("site"))

@@ -10,7 +10,7 @@ import re
 
 import pytest
 
-from molecule.consul.conftest import MEMBERS, Consul, shop
+from molecule.consul.conftest import MEMBERS, Consul, shop_token
 
 APP = """
 import json, ssl, sys, urllib.error, urllib.request
@@ -24,23 +24,23 @@ except urllib.error.HTTPError as refused:
 """
 
 
-def ask(consul: Consul, key: str, token: str, method: str = "GET", host: str = "data-a1") -> str:
+def request_key(consul: Consul, key: str, token: str, method: str = "GET", host: str = "data-a1") -> str:
     """Send a KV request to a server from an application host in another tier, and return the body or error status."""
     url = f"https://{consul.lab.address(host)}:8501/v1/kv/{key}"
     return consul.lab.run("app-c1", f"python3 -c '{APP}'", json.dumps([url, token, method])).strip()
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_a_program_reads_its_settings_at_every_server_and_nothing_else(consul: Consul, host: str) -> None:
-    token = shop(consul)
-    assert ask(consul, "shop/limits/orders?raw", token, host=host) == "100"
-    assert ask(consul, "shop/limits/orders", token, "PUT", host=host) == "403"
-    assert ask(consul, "other/key", token, host=host) == "403"
-    assert ask(consul, "shop/limits/orders", "", host=host) == "403"
+def test_an_application_can_only_read_its_own_keys_on_every_server(consul: Consul, host: str) -> None:
+    token = shop_token(consul)
+    assert request_key(consul, "shop/limits/orders?raw", token, host=host) == "100"
+    assert request_key(consul, "shop/limits/orders", token, "PUT", host=host) == "403"
+    assert request_key(consul, "other/key", token, host=host) == "403"
+    assert request_key(consul, "shop/limits/orders", "", host=host) == "403"
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_what_is_secret_is_its_owners_alone(consul: Consul, host: str) -> None:
+def test_secrets_are_readable_only_by_their_owners(consul: Consul, host: str) -> None:
     files = consul.lab.run(
         host, "stat -c '%a %U %G' /etc/consul.d/* /etc/holdfast/pki/consul/consul.key /var/lib/consul"
     )
@@ -49,7 +49,7 @@ def test_what_is_secret_is_its_owners_alone(consul: Consul, host: str) -> None:
     assert consul.lab.run(host, search, consul.management) == "", "the management token is in a file"
 
 
-def test_servers_talk_encrypted_and_only_to_servers(consul: Consul) -> None:
+def test_gossip_is_encrypted_and_all_members_have_the_keys(consul: Consul) -> None:
     address = consul.lab.address("data-b1")
     output = consul.cli(f"info -http-addr=https://{address}:8501")
     assert "encrypted = true" in output
@@ -58,7 +58,7 @@ def test_servers_talk_encrypted_and_only_to_servers(consul: Consul) -> None:
     assert all(installed == total for installed, total in key_counts)
 
 
-def test_a_request_without_a_token_only_reads_at_an_agent(consul: Consul) -> None:
+def test_anonymous_requests_to_an_agent_are_read_only(consul: Consul) -> None:
     assert "shop" in consul.lab.run("app-c1", "consul catalog services").split()
     resolver = json.dumps({"Kind": "service-resolver", "Name": "postgresql", "Redirect": {"Service": "shop"}})
     for command in ("services register -name postgresql", "services deregister -id shop", "config write -"):

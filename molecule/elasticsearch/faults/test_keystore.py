@@ -11,61 +11,61 @@ import subprocess
 import pytest
 
 from molecule.elasticsearch.conftest import MEMBERS, Search
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 pytestmark = pytest.mark.full
 
-PROGRAM = "/usr/share/elasticsearch/bin/elasticsearch-keystore"
+KEYSTORE_TOOL = "/usr/share/elasticsearch/bin/elasticsearch-keystore"
 KEYSTORE = "/etc/elasticsearch/elasticsearch.keystore"
 NAME = "bootstrap.password"
 # The command that runs before each start.
-FILL = "sh -c \"$(systemctl cat elasticsearch | sed -n 's/^ExecStartPre=+//p')\""
+SYNC = "sh -c \"$(systemctl cat elasticsearch | sed -n 's/^ExecStartPre=+//p')\""
 
 
-def declared(search: Search, *options: str, **settings: str) -> subprocess.CompletedProcess[str]:
+def deploy_settings(search: Search, *options: str, **settings: str) -> subprocess.CompletedProcess[str]:
     """Deploy with these secure settings. An underscore in a name stands for a dot."""
     names = {name.replace("_", "."): value for name, value in settings.items()}
     return search.play("site", "-e", json.dumps({"elasticsearch_keystore": names}), *options)
 
 
-def held(search: Search, host: str) -> list[str]:
+def keystore_names(search: Search, host: str) -> list[str]:
     """The names in a member's keystore."""
-    return search.lab.run(host, f"{PROGRAM} list").split()
+    return search.lab.run(host, f"{KEYSTORE_TOOL} list").split()
 
 
-def test_a_secure_setting_comes_changes_and_goes(search: Search) -> None:
-    before = {host: search.began(host) for host in MEMBERS}
+def test_a_secure_setting_is_added_changed_and_removed(search: Search) -> None:
+    before = {host: search.start_time(host) for host in MEMBERS}
     for value in ("first value", "$econd 'value'"):
-        assert value not in good(declared(search, "--diff", bootstrap_password=value))
-        search.whole()
+        assert value not in assert_succeeded(deploy_settings(search, "--diff", bootstrap_password=value))
+        search.wait_healthy()
         for host in MEMBERS:
-            assert search.lab.run(host, f"{PROGRAM} show {NAME}").strip("\n") == value
-            assert search.began(host) != before[host]
-    unchanged(declared(search, bootstrap_password=value))
+            assert search.lab.run(host, f"{KEYSTORE_TOOL} show {NAME}").strip("\n") == value
+            assert search.start_time(host) != before[host]
+    assert_unchanged(deploy_settings(search, bootstrap_password=value))
     # If the keystore is up to date, a start does not run the Java keystore tool.
     modified = search.lab.run(MEMBERS[0], f"stat -c %Y.%i {KEYSTORE}")
-    search.lab.run(MEMBERS[0], FILL)
+    search.lab.run(MEMBERS[0], SYNC)
     assert search.lab.run(MEMBERS[0], f"stat -c %Y.%i {KEYSTORE}") == modified
-    good(search.play("site"))
-    search.whole()
-    assert [held(search, host) for host in MEMBERS] == [["keystore.seed"]] * len(MEMBERS)
-    unchanged(search.play("site", "--check"))
+    assert_succeeded(search.play("site"))
+    search.wait_healthy()
+    assert [keystore_names(search, host) for host in MEMBERS] == [["keystore.seed"]] * len(MEMBERS)
+    assert_unchanged(search.play("site", "--check"))
 
 
-def test_what_the_keystore_refuses_changes_nothing(search: Search) -> None:
-    started = {host: search.began(host) for host in MEMBERS}
+def test_a_rejected_keystore_setting_changes_nothing(search: Search) -> None:
+    started = {host: search.start_time(host) for host in MEMBERS}
     refused = search.play("site", "-e", json.dumps({"elasticsearch_keystore": {"bootstrap": {"password": "secret"}}}))
     assert refused.returncode == 2
     assert "elasticsearch_keystore: bootstrap has names below it: write the whole name, with dots" in refused.stdout
-    assert {host: search.began(host) for host in MEMBERS} == started
-    unchanged(search.play("site", "--check"))
+    assert {host: search.start_time(host) for host in MEMBERS} == started
+    assert_unchanged(search.play("site", "--check"))
 
 
-def test_a_setting_that_elasticsearch_does_not_know_stops_one_member_alone(search: Search) -> None:
-    failed = declared(search, s3_client_default_secret="anything")
+def test_an_unknown_setting_stops_only_one_member(search: Search) -> None:
+    failed = deploy_settings(search, s3_client_default_secret="anything")
     assert failed.returncode == 2
     states = [search.lab.run(host, "systemctl is-active elasticsearch", check=False).strip() for host in MEMBERS]
     assert states.count("active") == 2
-    good(search.play("site"))
-    search.whole()
-    assert [held(search, host) for host in MEMBERS] == [["keystore.seed"]] * len(MEMBERS)
+    assert_succeeded(search.play("site"))
+    search.wait_healthy()
+    assert [keystore_names(search, host) for host in MEMBERS] == [["keystore.seed"]] * len(MEMBERS)

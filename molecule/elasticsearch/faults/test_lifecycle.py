@@ -10,17 +10,17 @@ import json
 import pytest
 
 from molecule.elasticsearch.conftest import MEMBERS, Search
-from tests.runs import unchanged
+from tests.runs import assert_unchanged
 
 
 @pytest.mark.contract
-def test_a_heap_that_the_host_can_not_have_is_refused(search: Search) -> None:
-    started = {host: search.began(host) for host in MEMBERS}
+def test_a_heap_too_large_for_the_host_is_rejected(search: Search) -> None:
+    started = {host: search.start_time(host) for host in MEMBERS}
     refused = search.play(
         "site", "-e", json.dumps({"elasticsearch_heap": 1024 * 1024, "elasticsearch_open_files": 2**31})
     )
     assert refused.returncode == 2
     assert "MiB of memory; 2097152 are needed" in refused.stdout
     assert "files; 2147483648 are needed" in refused.stdout
-    assert {host: search.began(host) for host in MEMBERS} == started
-    unchanged(search.play("site", "--check"))
+    assert {host: search.start_time(host) for host in MEMBERS} == started
+    assert_unchanged(search.play("site", "--check"))

@@ -13,42 +13,45 @@ import pytest
 from molecule.elasticsearch.conftest import APP, MEMBERS, Search
 from tests.chaos.ledger import Ledger, writing
 from tests.integration.conftest import ROOT
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 #: Endpoints that show the temporary exclusions of a removal.
-ORDERS = ("/_cluster/settings?flat_settings=true", "/_cluster/state/metadata?filter_path=**.voting_config_exclusions")
+EXCLUSION_PATHS = (
+    "/_cluster/settings?flat_settings=true",
+    "/_cluster/state/metadata?filter_path=**.voting_config_exclusions",
+)
 
 
 def write(search: Search, name: str, host: str) -> bool:
     """Whether the application's document was indexed within two seconds."""
     endpoint = f"/orders-faults/_doc/{name}?wait_for_active_shards=1&timeout=2s"
-    return search.ask(endpoint, "PUT", {"item": name}, host=host, login=search.shop)[0] in (200, 201)
+    return search.app_request(endpoint, "PUT", {"item": name}, host=host, login=search.shop)[0] in (200, 201)
 
 
 @pytest.mark.contract
-def test_the_next_master_takes_writes_within_seconds(search: Search) -> None:
+def test_writes_resume_within_seconds_of_a_master_failure(search: Search) -> None:
     master = search.leader()
     other = next(host for host in MEMBERS if host != master)
     eventually(lambda: write(search, "before", other), 30, "the first document")
-    search.whole()
+    search.wait_healthy()
     search.lab.run(master, "systemctl kill -s KILL elasticsearch; systemctl stop elasticsearch")
     start = time.monotonic()
     try:
         eventually(lambda: write(search, "after", other), 30, "a write", pause=0.1)
         assert time.monotonic() - start < 15
-        assert search.ask("/orders-faults/_doc/before", host=other, login=search.shop)[0] == 200
+        assert search.app_request("/orders-faults/_doc/before", host=other, login=search.shop)[0] == 200
     finally:
         search.lab.run(master, "systemctl start elasticsearch")
-    search.whole()
-    good(search.play("verify"))
+    search.wait_healthy()
+    assert_succeeded(search.play("verify"))
 
 
 @pytest.mark.full
-def test_searches_are_answered_five_seconds_after_a_zone_is_lost(search: Search) -> None:
-    search.whole()
+def test_searches_succeed_five_seconds_after_a_zone_is_lost(search: Search) -> None:
+    search.wait_healthy()
     settings = search.prepare(APP, "searched")
-    eventually(lambda: not search.trouble(), 60, "each member has a shard copy")
+    eventually(lambda: not search.sync_problem(), 60, "each member has a shard copy")
     zone = next(zone for zone in "ab" if search.leader().endswith(f"{zone}1") or zone == "b")
     ledger = Ledger(search.lab, APP, 20.0)
     try:
@@ -62,7 +65,7 @@ def test_searches_are_answered_five_seconds_after_a_zone_is_lost(search: Search)
         assert [entry for entry in late if entry.outcome != "acknowledged"] == []
     finally:
         search.lab.lab.zone_heal(zone)
-    search.whole()
+    search.wait_healthy()
     search.drop("orders-chaos-searched")
 
 
@@ -73,74 +76,74 @@ def test_no_member_stops_while_another_is_down(search: Search) -> None:
         "-e",
         json.dumps({"elasticsearch_settings": {"node.store.allow_mmap": False, "http.max_header_size": "17kb"}}),
     )
-    started = search.began("data-a1")
+    started = search.start_time("data-a1")
     try:
         refused = search.play("site", "--limit", "data-a1", *option)
         assert refused.returncode == 2
         assert "data-a1 may not stop now: " in refused.stdout
         assert "data-c1 does not answer" in refused.stdout
-        assert search.began("data-a1") == started
+        assert search.start_time("data-a1") == started
     finally:
         search.lab.run("data-c1", "systemctl start elasticsearch")
-    search.whole()
-    good(search.play("site"))
+    search.wait_healthy()
+    assert_succeeded(search.play("site"))
 
 
-def orders(search: Search, host: str) -> str:
+def exclusions(search: Search, host: str) -> str:
     """Return the exclusions that a removal left behind."""
-    responses = [search.known(path, host) for path in ORDERS]
+    responses = [search.admin_get(path, host) for path in EXCLUSION_PATHS]
     return json.dumps([responses[0]["persistent"].get("cluster.routing.allocation.exclude._name"), responses[1]])
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("dead", [False, True])
-def test_a_member_leaves_and_comes_back(search: Search, dead: bool) -> None:
+def test_a_member_is_removed_and_rejoins(search: Search, dead: bool) -> None:
     """The other members receive all its data, including shards without replicas."""
     removed = search.leader()
     other = next(host for host in MEMBERS if host != removed)
-    before = orders(search, other)
+    before = exclusions(search, other)
     search.index("orders-kept", "kept")
     pinned = {"settings": {"number_of_replicas": 0, "index.routing.allocation.require._name": removed}}
     if dead:
-        search.whole()
+        search.wait_healthy()
         search.lab.stop(removed)
     else:
-        assert search.ask("/orders-lonely", "PUT", pinned, login=search.admin)[0] == 200
+        assert search.app_request("/orders-lonely", "PUT", pinned, login=search.admin)[0] == 200
         refused = search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch")
         assert "has the only copy of orders-lonely, and no other member can have it: " in refused.stdout
-        assert (orders(search, other), search.known("/_cat/nodes?format=json").__len__()) == (before, 3)
+        assert (exclusions(search, other), search.admin_get("/_cat/nodes?format=json").__len__()) == (before, 3)
         unpinned = {"index.routing.allocation.require._name": None}
-        assert search.ask("/orders-lonely/_settings", "PUT", unpinned, login=search.admin)[0] == 200
+        assert search.app_request("/orders-lonely/_settings", "PUT", unpinned, login=search.admin)[0] == 200
         document = "/orders-lonely/_doc/kept?refresh=true"
-        assert search.ask(document, "PUT", {"item": "kept"}, login=search.shop)[0] == 201
+        assert search.app_request(document, "PUT", {"item": "kept"}, login=search.shop)[0] == 201
     try:
-        good(search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch", "ARGS=--check"))
-        good(search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch"))
-        assert removed not in {node["name"] for node in search.known("/_cat/nodes?format=json&h=name", other)}
-        assert orders(search, other) == before
+        assert_succeeded(search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch", "ARGS=--check"))
+        assert_succeeded(search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch"))
+        assert removed not in {node["name"] for node in search.admin_get("/_cat/nodes?format=json&h=name", other)}
+        assert exclusions(search, other) == before
         assert search.items("orders-kept", other) == {"kept"}
         assert dead or search.items("orders-lonely", other) == {"kept"}
-        unchanged(search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch"))
+        assert_unchanged(search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch"))
     finally:
         if dead:
             search.lab.start(removed)
-    good(search.play("site"))
-    search.whole()
+    assert_succeeded(search.play("site"))
+    search.wait_healthy()
     for name in ("orders-kept", "orders-lonely"):
         search.drop(name)
-    good(search.play("verify"))
+    assert_succeeded(search.play("verify"))
 
 
 @pytest.mark.full
-def test_a_killed_removal_is_made_good_for(search: Search) -> None:
+def test_an_interrupted_removal_is_cleaned_up(search: Search) -> None:
     """Verification reports the leftover exclusion, and the next deployment clears it."""
     removed = MEMBERS[1]
-    before = orders(search, MEMBERS[0])
+    before = exclusions(search, MEMBERS[0])
     options = ("--tags", "elasticsearch", "-e", f"remove_host={removed}")
-    search.lab.killed(ROOT / "playbooks/remove.yml", *options, when="Stop it on its host")
+    search.lab.play_and_kill(ROOT / "playbooks/remove.yml", *options, when="Stop it on its host")
     search.lab.run(removed, "systemctl start elasticsearch", timeout=300)
     assert f"{removed} gets no copies, since its removal was cut off" in search.play("verify").stdout
-    good(search.play("site"))
-    assert orders(search, MEMBERS[0]) == before
-    search.whole()
-    good(search.play("verify"))
+    assert_succeeded(search.play("site"))
+    assert exclusions(search, MEMBERS[0]) == before
+    search.wait_healthy()
+    assert_succeeded(search.play("verify"))

@@ -17,10 +17,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan, state
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, admits
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, accepts_login
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from molecule.elasticsearch.conftest import MEMBERS, Search
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 MEMBER, OWNER = MEMBERS[0], "test"
 SPEED = "indices.recovery.max_bytes_per_sec"
@@ -107,7 +107,7 @@ def _pruned(client: Client) -> Iterator[None]:
 
 @pytest.mark.usefixtures("_pruned")
 @pytest.mark.parametrize("section", KINDS)
-def test_an_object_converges_through_its_whole_life(client: Client, section: str) -> None:
+def test_an_object_converges_throughout_its_lifecycle(client: Client, section: str) -> None:
     kind = KINDS[section]
     body = {**kind.minimal, **{name: values[0] for name, values in kind.attributes.items()}}
 
@@ -130,7 +130,7 @@ def test_an_object_converges_through_its_whole_life(client: Client, section: str
 
 
 @pytest.mark.usefixtures("_pruned")
-def test_a_cluster_setting_converges_through_its_whole_life(client: Client) -> None:
+def test_a_cluster_setting_converges_throughout_its_lifecycle(client: Client) -> None:
     other = "cluster.max_shards_per_node"
     for declared in ({SPEED: "50mb"}, {SPEED: "60mb"}, {other: "1500"}, {}):
         live = converge(client, {"settings": declared})
@@ -138,12 +138,14 @@ def test_a_cluster_setting_converges_through_its_whole_life(client: Client) -> N
 
 
 @pytest.mark.usefixtures("_pruned")
-def test_a_password_converges_through_its_whole_life(client: Client) -> None:
+def test_a_password_converges_throughout_its_lifecycle(client: Client) -> None:
     passwords = ("first password", "second password")
     for password in (*passwords, None):
         user = {**KINDS["users"].minimal, "enabled": bool(password)}
         converge(client, {"users": {"first": user}}, {"first": password} if password else {})
-        valid = [candidate for candidate in passwords if admits(client.members[MEMBER], client.ca, "first", candidate)]
+        valid = [
+            candidate for candidate in passwords if accepts_login(client.members[MEMBER], client.ca, "first", candidate)
+        ]
         assert valid == ([password] if password else [])
 
 
@@ -156,7 +158,7 @@ def test_overlapping_templates_are_refused_and_leave_nothing_behind(client: Clie
     assert ("index_templates", "second") not in converge(client, {"index_templates": {"first": body}})
 
 
-def test_files_and_nested_settings_arrive_and_a_transient_override_goes(
+def test_files_and_nested_settings_are_applied_and_a_transient_override_is_cleared(
     search: Search, client: Client, tmp_path: Path
 ) -> None:
     pipeline = {"description": "{{zone}} at {{_ingest.timestamp}}", "processors": []}
@@ -166,7 +168,7 @@ def test_files_and_nested_settings_arrive_and_a_transient_override_goes(
         "component_template": {"template": TEMPLATE[1]},
         "index_template": {"index_templates": [{"name": "exported", "index_template": template}]},
     }
-    settings = search.known("/_cluster/settings")["persistent"]["cluster"]["routing"]["allocation"]["disk"]
+    settings = search.admin_get("/_cluster/settings")["persistent"]["cluster"]["routing"]["allocation"]["disk"]
     variables: dict[str, Any] = {
         "elasticsearch_cluster_settings": {
             "persistent": {
@@ -179,11 +181,11 @@ def test_files_and_nested_settings_arrive_and_a_transient_override_goes(
         (tmp_path / kind).mkdir()
         (tmp_path / kind / "brought.json").write_text(json.dumps(content), encoding="utf-8")
         variables[f"elasticsearch_{kind}_files"] = [f"{tmp_path / kind}/*.json"]
-    client.ask(MEMBER, "/_cluster/settings", method="PUT", body={"transient": {SPEED: "5mb"}})
-    good(search.play("site", "-e", json.dumps(variables)))
-    live = search.known("/_cluster/settings?flat_settings=true")
+    client.request_member(MEMBER, "/_cluster/settings", method="PUT", body={"transient": {SPEED: "5mb"}})
+    assert_succeeded(search.play("site", "-e", json.dumps(variables)))
+    live = search.admin_get("/_cluster/settings?flat_settings=true")
     assert (live["persistent"][SPEED], live["transient"]) == ("100mb", {})
-    assert search.known("/_ingest/pipeline/brought") == {"brought": pipeline}
-    assert search.known("/_index_template/exported") == files["index_template"]
-    good(search.play("site"))
-    assert search.ask("/_component_template/brought", login=search.admin)[0] == 404
+    assert search.admin_get("/_ingest/pipeline/brought") == {"brought": pipeline}
+    assert search.admin_get("/_index_template/exported") == files["index_template"]
+    assert_succeeded(search.play("site"))
+    assert search.app_request("/_component_template/brought", login=search.admin)[0] == 404

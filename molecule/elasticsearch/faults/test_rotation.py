@@ -12,9 +12,9 @@ from dataclasses import dataclass
 import pytest
 
 from molecule.elasticsearch.conftest import MEMBERS, Search
+from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.ledger import Entry
 from tests.chaos.services import load
-from tests.chaos.unharmed import unharmed
 from tests.integration.conftest import RunningLab
 from tests.rotations import JOURNALED, WRITERS, Rotations
 
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.full
 
 FILE = "/etc/shop/elasticsearch.json"
 SECRETS = ("elasticsearch/shop", "elasticsearch/admin", "elasticsearch/copies", "elasticsearch/metrics")
-EVERY = ",".join(SECRETS)
+ALL_SECRETS = ",".join(SECRETS)
 #: Operations per second on each of the two writer hosts.
 RATE = 50.0
 
@@ -31,7 +31,7 @@ RATE = 50.0
 class Rotation(Rotations):
     """Rotations of the Elasticsearch passwords."""
 
-    def known(self) -> dict[str, str]:
+    def passwords(self) -> dict[str, str]:
         return {secret: self.lab.secret(secret) for secret in SECRETS}
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
@@ -39,7 +39,7 @@ class Rotation(Rotations):
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()
         }
-        return unharmed(load("elasticsearch", self.lab), clients, name, RATE)
+        return assert_no_client_errors(load("elasticsearch", self.lab), clients, name, RATE)
 
 
 @pytest.fixture(scope="module")
@@ -50,41 +50,41 @@ def rotation(lab: RunningLab) -> Rotation:
     return rotation
 
 
-def test_new_passwords_while_programs_index(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
-    before = rotation.known()
+def test_passwords_rotate_while_applications_index(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
+    before = rotation.passwords()
     with rotation.clients("elasticsearch-rotation") as entries:
         start = time.monotonic()
-        result = rotation.rotate(EVERY, "--diff")
+        result = rotation.rotate(ALL_SECRETS, "--diff")
         seconds = time.monotonic() - start
     assert result.returncode == 0, result.stdout[-3000:]
-    after = rotation.known()
+    after = rotation.passwords()
     assert not set(after.values()) & set(before.values())
     assert not any(value in result.stdout + result.stderr for value in (*before.values(), *after.values()))
     with capsys.disabled():
         print(f"\na rotation of {len(SECRETS)} passwords took {seconds:.1f} s, {len(entries)} operations, none failed")
 
 
-def test_killed_anywhere(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_rotation_survives_a_kill_at_every_step(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
     """Kill each run one step later than the previous one, until the rotation completes."""
-    before = rotation.known()
+    before = rotation.passwords()
     with rotation.clients("elasticsearch-killed") as entries:
-        kills = rotation.killed_along(EVERY, [(point, 0.4) for point in JOURNALED])
+        kills = rotation.kill_at_each(ALL_SECRETS, [(point, 0.4) for point in JOURNALED])
     with capsys.disabled():
         print(f"\nkilled {kills} times, {len(entries)} operations, none failed")
-    assert not set(rotation.known().values()) & set(before.values())
+    assert not set(rotation.passwords().values()) & set(before.values())
 
 
-def test_a_new_authority_restarts_nobody(rotation: Rotation, search: Search) -> None:
+def test_a_ca_rotation_restarts_no_member(rotation: Rotation, search: Search) -> None:
     """Members reload their certificates and trusted CAs without a restart."""
-    search.whole()
-    started = {host: search.began(host) for host in MEMBERS}
+    search.wait_healthy()
+    started = {host: search.start_time(host) for host in MEMBERS}
     served = {host: certificate(search, host) for host in MEMBERS}
     with rotation.clients("elasticsearch-ca"):
         result = rotation.rotate("pki/ca")
     assert result.returncode == 0, result.stdout[-3000:]
-    assert {host: search.began(host) for host in MEMBERS} == started
+    assert {host: search.start_time(host) for host in MEMBERS} == started
     assert not {certificate(search, host) for host in MEMBERS} & set(served.values())
-    search.whole()
+    search.wait_healthy()
 
 
 def certificate(search: Search, host: str) -> str:

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from molecule.elasticsearch.conftest import EMPTY, MEMBERS, Search
+from molecule.elasticsearch.conftest import MEMBERS, WIPE, Search
 from tests.integration import newer_packages
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 pytestmark = pytest.mark.full
 
@@ -41,7 +41,7 @@ def _no_leftovers(search: Search) -> Iterator[None]:
     newer_packages.withdraw(search.lab, MEMBERS)
 
 
-def having(search: Search, version: str) -> list[str]:
+def members_with_version(search: Search, version: str) -> list[str]:
     """Return the members whose package version ends with the given string."""
     installed = newer_packages.versions(search.lab, MEMBERS, PACKAGES)
     return [host for host in MEMBERS if installed[host]["elasticsearch"].endswith(version)]
@@ -49,14 +49,14 @@ def having(search: Search, version: str) -> list[str]:
 
 def test_a_new_member_gets_the_version_of_the_cluster_and_an_upgrade_obeys_the_pin(search: Search) -> None:
     version = newer_packages.versions(search.lab, MEMBERS[:1], PACKAGES)[MEMBERS[0]]["elasticsearch"]
-    search.whole()
+    search.wait_healthy()
     for host in MEMBERS:
         search.lab.run(host, OFFER)
-    search.lab.run(MEMBERS[2], f"{EMPTY}; dpkg --remove elasticsearch", timeout=120)
-    good(search.play("site", "--limit", MEMBERS[2]))
-    assert having(search, version) == list(MEMBERS)
-    search.whole()
-    started = {host: search.began(host) for host in MEMBERS}
+    search.lab.run(MEMBERS[2], f"{WIPE}; dpkg --remove elasticsearch", timeout=120)
+    assert_succeeded(search.play("site", "--limit", MEMBERS[2]))
+    assert members_with_version(search, version) == list(MEMBERS)
+    search.wait_healthy()
+    started = {host: search.start_time(host) for host in MEMBERS}
     try:
         for pin, status, message in (
             ("", 2, "which was released before it: upgrade to 9.1 or later"),
@@ -66,28 +66,32 @@ def test_a_new_member_gets_the_version_of_the_cluster_and_an_upgrade_obeys_the_p
             result = search.play("upgrade", "-e", f"elasticsearch_version={pin}")
             assert (result.returncode, message in result.stdout) == (status, True), result.stdout[-3000:]
     finally:
-        good(search.play("site"))
+        assert_succeeded(search.play("site"))
     assert search.lab.run(MEMBERS[0], "find /etc/apt/preferences.d -name 'holdfast-elasticsearch*'") == ""
-    assert {host: search.began(host) for host in MEMBERS} == started
+    assert {host: search.start_time(host) for host in MEMBERS} == started
 
 
-def test_a_killed_upgrade_goes_on_and_the_master_is_the_last(search: Search) -> None:
+def test_an_interrupted_upgrade_resumes_and_upgrades_the_master_last(search: Search) -> None:
     newer_packages.offer(search.lab, MEMBERS, PACKAGES, "1")
     search.index("orders-upgrade", "kept")
     # An index without replicas, with a shard on every member, must not block the restarts.
     single = {"number_of_shards": 3, "number_of_replicas": 0, "routing.allocation.total_shards_per_node": 1}
-    assert search.ask("/orders-single", "PUT", {"settings": single}, login=search.admin)[0] == 200
-    assert search.ask("/orders-single/_doc/1?refresh=true", "PUT", {"item": "kept"}, login=search.shop)[0] == 201
+    assert search.app_request("/orders-single", "PUT", {"settings": single}, login=search.admin)[0] == 200
+    assert (
+        search.app_request("/orders-single/_doc/1?refresh=true", "PUT", {"item": "kept"}, login=search.shop)[0] == 201
+    )
     master = search.leader()
-    assert "would upgrade 3 members" in good(search.play("upgrade", "--check"))
+    assert "would upgrade 3 members" in assert_succeeded(search.play("upgrade", "--check"))
     playbook = ROOT / "playbooks/upgrade.yml"
-    search.lab.killed(playbook, "--tags", "elasticsearch", when=lambda _: bool(having(search, "+lab1")))
-    assert master not in having(search, "+lab1")
-    good(search.play("upgrade"))
-    assert having(search, "+lab1") == list(MEMBERS)
-    started = {host: int(search.began(host)) for host in MEMBERS}
+    search.lab.play_and_kill(
+        playbook, "--tags", "elasticsearch", when=lambda _: bool(members_with_version(search, "+lab1"))
+    )
+    assert master not in members_with_version(search, "+lab1")
+    assert_succeeded(search.play("upgrade"))
+    assert members_with_version(search, "+lab1") == list(MEMBERS)
+    started = {host: int(search.start_time(host)) for host in MEMBERS}
     assert max(started, key=lambda host: started[host]) == master, started
-    assert "nothing is newer: no member was touched" in good(search.play("upgrade"))
-    search.whole()
+    assert "nothing is newer: no member was touched" in assert_succeeded(search.play("upgrade"))
+    search.wait_healthy()
     assert search.items("orders-upgrade") == search.items("orders-single") == {"kept"}
     search.drop("orders-single")

@@ -11,28 +11,28 @@ from molecule.elasticsearch.conftest import MEMBERS, Search
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_a_program_indexes_at_one_member_and_finds_it_at_the_others(search: Search, host: str) -> None:
+def test_a_document_indexed_on_one_member_is_found_on_the_others(search: Search, host: str) -> None:
     order = {"item": f"from {host}", "placed": "2026-12-20T10:00:00Z"}
     write = f"/orders-2026/_doc/{host}?refresh=true&wait_for_active_shards=2"
-    status, response = search.ask(write, "PUT", order, host=host, login=search.shop)
+    status, response = search.app_request(write, "PUT", order, host=host, login=search.shop)
     assert status in (200, 201), response
     assert response["_shards"] == {"total": 2, "successful": 2, "failed": 0}
     for other in MEMBERS:
         query = {"query": {"term": {"item": f"from {host}"}}}
-        status, response = search.ask("/orders-2026/_search", "POST", query, host=other, login=search.shop)
+        status, response = search.app_request("/orders-2026/_search", "POST", query, host=other, login=search.shop)
         assert status == 200, response
         assert [hit["_source"] for hit in response["hits"]["hits"]] == [order]
 
 
-def test_a_program_has_its_own_indices_and_nothing_else(search: Search) -> None:
+def test_an_application_can_access_only_its_own_indices(search: Search) -> None:
     user, password = search.shop
-    assert search.ask("/holdfast-verify/_search", login=(user, password))[0] == 403
-    assert search.ask("/_security/user", login=(user, password))[0] == 403
-    assert search.ask("/orders-2026/_search", login=(user, f"{password}x"))[0] == 401
+    assert search.app_request("/holdfast-verify/_search", login=(user, password))[0] == 403
+    assert search.app_request("/_security/user", login=(user, password))[0] == 403
+    assert search.app_request("/orders-2026/_search", login=(user, f"{password}x"))[0] == 401
 
 
 def test_copies_of_a_shard_are_in_different_zones(search: Search) -> None:
-    shards = search.known("/_cat/shards?format=json&h=index,shard,node,state")
+    shards = search.admin_get("/_cat/shards?format=json&h=index,shard,node,state")
     nodes_by_shard: dict[tuple[str, str], list[str]] = {}
     for shard in shards:
         assert shard["state"] == "STARTED", shard
@@ -42,7 +42,7 @@ def test_copies_of_a_shard_are_in_different_zones(search: Search) -> None:
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_what_is_secret_is_its_owners_alone(search: Search, host: str) -> None:
+def test_secrets_are_readable_only_by_their_owners(search: Search, host: str) -> None:
     directory = "/etc/elasticsearch"
     output = search.lab.run(
         host, f"stat -c '%a %U %G' {directory} {directory}/{{users,elasticsearch.yml,pki/elasticsearch.key}}"

@@ -13,10 +13,10 @@ import pytest
 
 from molecule.etcd.conftest import MEMBERS, Etcd
 from tests.lab.machine import LabError
-from tests.runs import good
+from tests.runs import assert_succeeded
 
-TODAY = "a-password-that-is-newer-than-the-copy"
-ASK = """
+CURRENT_PASSWORD = "a-password-that-is-newer-than-the-copy"
+GATEWAY_SCRIPT = """
 import json, ssl, sys, urllib.error, urllib.request
 tls = ssl.create_default_context(cafile="/etc/holdfast/pki/etcd/ca.crt")
 tls.load_cert_chain("/etc/holdfast/pki/etcd/etcd.crt", "/etc/holdfast/pki/etcd/etcd.key")
@@ -32,21 +32,21 @@ except urllib.error.HTTPError as refused:
 
 def post(etcd: Etcd, path: str, body: dict[str, Any], token: str = "") -> dict[str, Any]:
     """Call the gateway on data-a1 with an existing token, as a client in any language would."""
-    output = etcd.lab.run("data-a1", f"python3 -c '{ASK}'", json.dumps([path, token, body]))
+    output = etcd.lab.run("data-a1", f"python3 -c '{GATEWAY_SCRIPT}'", json.dumps([path, token, body]))
     return dict(json.loads(output))
 
 
-def kept(etcd: Etcd) -> dict[str, int]:
+def count_kept_directories(etcd: Etcd) -> dict[str, int]:
     """Count the previous data directories that each member has kept."""
     count = "find /var/lib/etcd -path '*/holdfast/before-*/member' -prune | wc -l"
     return {host: int(etcd.lab.run(host, count)) for host in MEMBERS}
 
 
 @pytest.mark.full
-def test_a_store_that_is_down_costs_the_other_no_copy(etcd: Etcd) -> None:
+def test_backup_reaches_other_store_when_one_is_down(etcd: Etcd) -> None:
     etcd.ctl("put /test/any thing")
     etcd.lab.run(etcd.leader(), "systemctl start holdfast-backup-etcd")
-    first = etcd.copies()
+    first = etcd.last_backup()
     assert sorted(first["repositories"]) == ["backup-a1", "backup-b1"]
     assert not any(result["error"] for result in first["repositories"].values())
     assert first["manifest"]["figures"]["revision"] > 0
@@ -55,7 +55,7 @@ def test_a_store_that_is_down_costs_the_other_no_copy(etcd: Etcd) -> None:
         backup_run = etcd.play("backup")
         assert backup_run.returncode == 2
         assert "repository backup-b1: " in backup_run.stdout
-        second = etcd.copies()
+        second = etcd.last_backup()
         assert second["repositories"]["backup-a1"]["id"] not in ("", first["repositories"]["backup-a1"]["id"])
         verify_run = etcd.play("verify")
         assert verify_run.returncode == 2
@@ -65,25 +65,25 @@ def test_a_store_that_is_down_costs_the_other_no_copy(etcd: Etcd) -> None:
         etcd.lab.run("backup-b1", "systemctl start holdfast-backup-store")
 
 
-def test_a_restore_that_was_killed_is_run_again_and_loses_nothing(etcd: Etcd) -> None:
+def test_killed_restore_can_be_rerun_without_data_loss(etcd: Etcd) -> None:
     """The old data and the current password survive, the backup's leases do not, and old tokens never block."""
     etcd.ctl("put /test/restore/kept before; etcdctl put /holdfast/postgresql/none/sync stale")
     lease = etcd.ctl("lease grant 3600").split()[1]
     etcd.ctl(f"put --lease={lease} /test/restore/leased old")
     etcd.lab.run(etcd.leader(), "systemctl start holdfast-backup-etcd")
-    backup_id = etcd.copies()["repositories"]["backup-b1"]["id"]
+    backup_id = etcd.last_backup()["repositories"]["backup-b1"]["id"]
     before = json.loads(etcd.ctl("get /test/restore/kept -w json"))["header"]["revision"]
     etcd.ctl("put /test/restore/kept after")
-    kept_before = kept(etcd)
+    kept_before = count_kept_directories(etcd)
     password = etcd.password()
     token = post(etcd, "auth/authenticate", {"name": "root", "password": password})["token"]
-    etcd.ctl(f"user passwd root --interactive=false <<< {TODAY}")
+    etcd.ctl(f"user passwd root --interactive=false <<< {CURRENT_PASSWORD}")
 
     try:
-        options = ("-e", f"etcd_restore_time={backup_id[:12]}", "-e", f"etcd_root_password={TODAY}")
+        options = ("-e", f"etcd_restore_time={backup_id[:12]}", "-e", f"etcd_root_password={CURRENT_PASSWORD}")
         etcd.killed("restore", "Swap the data of all members", *options)
         start = time.monotonic()
-        good(etcd.play("restore", *options))
+        assert_succeeded(etcd.play("restore", *options))
         statistics = etcd.record("restore")["figures"]
         print(f"restore of three members: {time.monotonic() - start:.0f} s, outage {statistics['outage_seconds']} s")
         assert statistics["copy"] == backup_id[:8]
@@ -95,22 +95,22 @@ def test_a_restore_that_was_killed_is_run_again_and_loses_nothing(etcd: Etcd) ->
         with pytest.raises(LabError, match="authentication failed"):
             etcd.ctl("get /test/restore/kept")
     finally:
-        etcd.ctl(f"--user root:{TODAY} user passwd root --interactive=false <<< {password}", login=False)
+        etcd.ctl(f"--user root:{CURRENT_PASSWORD} user passwd root --interactive=false <<< {password}", login=False)
 
     restored = json.loads(etcd.ctl("get --prefix /test/restore/ -w json"))
     assert etcd.ctl("get --prefix /test/restore/").split() == ["/test/restore/kept", "before"]
     assert restored["header"]["revision"] > before + 1_000_000_000
     assert etcd.ctl("get /holdfast/postgresql/none/sync").strip() == ""
     # One from the completed run, and another if the killed run had reached the swap.
-    added = {host: count - kept_before[host] for host, count in kept(etcd).items()}
+    added = {host: count - kept_before[host] for host, count in count_kept_directories(etcd).items()}
     assert set(added.values()) <= {1, 2}, added
-    good(etcd.play("verify"))
+    assert_succeeded(etcd.play("verify"))
 
 
-def test_a_full_database_is_emptied_and_writes_go_on(etcd: Etcd) -> None:
+def test_maintenance_frees_full_database_and_writes_resume(etcd: Etcd) -> None:
     """Maintenance compacts, defragments with the leader last, and disarms the alarm once there is free space."""
     small = ("-e", json.dumps({"etcd_quota_backend_bytes": 16 * 1024 * 1024}))
-    good(etcd.play("site", *small))
+    assert_succeeded(etcd.play("site", *small))
     fill = "dd if=/dev/urandom bs=1M count=1 status=none | base64 -w0 | head -c 1000000 > /tmp/megabyte"
     etcd.ctl(f"version; {fill}; for i in $(seq 40); do etcdctl put /test/large < /tmp/megabyte || break; done")
     assert etcd.ctl("alarm list").count("NOSPACE") >= 1
@@ -125,4 +125,4 @@ def test_a_full_database_is_emptied_and_writes_go_on(etcd: Etcd) -> None:
     assert order[-1] == etcd.lab.address(leader)
     assert etcd.ctl("alarm list").strip() == ""
     etcd.ctl("put /test/large small")
-    good(etcd.play("site"))
+    assert_succeeded(etcd.play("site"))

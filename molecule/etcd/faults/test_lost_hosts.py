@@ -14,17 +14,17 @@ import pytest
 
 from molecule.etcd.conftest import MEMBERS, Etcd
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 pytestmark = pytest.mark.full
 
 
-def test_empty_hosts_get_the_state_of_a_time(etcd: Etcd) -> None:
+def test_restore_to_a_time_on_empty_hosts(etcd: Etcd) -> None:
     etcd.ctl("put /test/kept before")
-    good(etcd.play("backup"))
+    assert_succeeded(etcd.play("backup"))
     moment = datetime.datetime.now(datetime.UTC).isoformat(timespec="seconds")
     etcd.ctl("put /test/kept after")
-    good(etcd.play("backup"))
+    assert_succeeded(etcd.play("backup"))
     for host in MEMBERS:
         renew = [sys.executable, "-m", "tests.lab", "renew", host]
         subprocess.run(renew, cwd=ROOT, env=etcd.lab.environment(), check=True)
@@ -32,16 +32,16 @@ def test_empty_hosts_get_the_state_of_a_time(etcd: Etcd) -> None:
     assert refused.returncode != 0
     assert "copies of an older etcd" in refused.stdout
     assert "holdfast restore etcd" in refused.stdout
-    good(etcd.play("restore", "--extra-vars", f"etcd_restore_time={moment}"))
+    assert_succeeded(etcd.play("restore", "--extra-vars", f"etcd_restore_time={moment}"))
     assert etcd.ctl("get /test/kept --print-value-only").strip() == "before"
-    good(etcd.play("site"))
-    good(etcd.play("verify"))
+    assert_succeeded(etcd.play("site"))
+    assert_succeeded(etcd.play("verify"))
 
 
 def test_two_members_join_in_one_run(etcd: Etcd) -> None:
     for host in MEMBERS[1:]:
-        good(etcd.play("remove", "--extra-vars", f"remove_host={host} etcd_remove_data=true"))
+        assert_succeeded(etcd.play("remove", "--extra-vars", f"remove_host={host} etcd_remove_data=true"))
     assert len(json.loads(etcd.ctl("member list -w json"))["members"]) == 1
-    good(etcd.play("site"))
+    assert_succeeded(etcd.play("site"))
     members = json.loads(etcd.ctl("member list -w json"))["members"]
     assert sorted(member["name"] for member in members if not member.get("isLearner")) == list(MEMBERS)

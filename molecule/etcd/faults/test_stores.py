@@ -8,16 +8,16 @@ from __future__ import annotations
 import json
 
 from molecule.etcd.conftest import Etcd
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 STORE, USER = "backup-b1", "backup-etcd"
 DATA = f"/srv/holdfast/backup/{USER}/data"
 IMAGE = f"/var/lib/holdfast/backup-store/{USER}.img"
-PLACE = "/etc/holdfast/backup/etcd"
-ACCESS = f"-r sftp:{STORE}:/data -p {PLACE}/passphrase -o sftp.args='-F {PLACE}/ssh_config'"
+SETTINGS_DIR = "/etc/holdfast/backup/etcd"
+ACCESS = f"-r sftp:{STORE}:/data -p {SETTINGS_DIR}/passphrase -o sftp.args='-F {SETTINGS_DIR}/ssh_config'"
 
 
-def held(etcd: Etcd) -> set[str]:
+def backup_ids(etcd: Etcd) -> set[str]:
     """Return the IDs of the backups in one backup store."""
     return {
         snapshot["id"]
@@ -31,46 +31,46 @@ def damage(etcd: Etcd, megabytes: int) -> None:
     etcd.lab.run(STORE, f"systemctl stop holdfast-backup-accounts; umount {DATA} && {overwrite}")
 
 
-def test_the_next_copies_leave_one_on_demand_alone(etcd: Etcd) -> None:
-    good(etcd.play("backup"))
-    on_demand = etcd.copies()["repositories"][STORE]["id"]
+def test_later_backups_do_not_prune_on_demand_backup(etcd: Etcd) -> None:
+    assert_succeeded(etcd.play("backup"))
+    on_demand = etcd.last_backup()["repositories"][STORE]["id"]
     scheduled = []
     for _ in range(2):
         etcd.lab.run(etcd.leader(), "systemctl start holdfast-backup-etcd")
-        scheduled.append(etcd.copies()["repositories"][STORE]["id"])
-    good(etcd.play("backup"))
-    remaining = held(etcd)
+        scheduled.append(etcd.last_backup()["repositories"][STORE]["id"])
+    assert_succeeded(etcd.play("backup"))
+    remaining = backup_ids(etcd)
     assert on_demand in remaining
     assert scheduled[1] in remaining
 
 
-def test_a_hosts_own_key_deletes_all_copies_and_they_come_back(etcd: Etcd) -> None:
-    before = held(etcd)
+def test_backups_deleted_with_client_key_are_recoverable(etcd: Etcd) -> None:
+    before = backup_ids(etcd)
     etcd.lab.run(STORE, f"find {DATA} -type f -exec touch -d '1 hour ago' {{}} +; systemctl start holdfast-backup-kept")
     timestamp = etcd.lab.run(STORE, "date '+%F %T'; sleep 1").strip()
     deletions = "\\n".join(f"-rm /data/{pattern}" for pattern in ("config", "*/*", "*/*/*", ".kept/*", ".kept/*/*"))
     attack = f"{deletions}\\n-rename /data/.kept /data/mine\\n"
-    etcd.lab.run("data-a1", f"printf -- '{attack}' | sftp -b - -F {PLACE}/ssh_config {STORE} 2>&1")
+    etcd.lab.run("data-a1", f"printf -- '{attack}' | sftp -b - -F {SETTINGS_DIR}/ssh_config {STORE} 2>&1")
     remaining = etcd.lab.run(STORE, f"find {DATA} -path {DATA}/.kept -prune -o -type f -print").split()
     assert remaining == [f"{DATA}/config"]
     etcd.lab.run(STORE, f"/usr/local/lib/holdfast/backup-kept bring-back {USER} '{timestamp}'")
-    assert held(etcd) == before
+    assert backup_ids(etcd) == before
     etcd.lab.run("data-a1", f"restic {ACCESS} check --read-data")
 
 
-def test_a_damaged_file_system_keeps_its_copies_or_is_given_up_by_name(etcd: Etcd) -> None:
-    before = held(etcd)
+def test_corrupt_file_system_is_repaired_or_needs_data_loss_confirmation(etcd: Etcd) -> None:
+    before = backup_ids(etcd)
     damage(etcd, 0)
-    good(etcd.play("site", "--tags", "backup_store"))
-    assert held(etcd) == before
+    assert_succeeded(etcd.play("site", "--tags", "backup_store"))
+    assert backup_ids(etcd) == before
 
     damage(etcd, 200)
     refused = etcd.play("site", "--tags", "backup_store")
     assert refused.returncode == 2
     assert f"site_give_up=image/{STORE}/{USER}" in refused.stdout
     assert f"{USER} has no file system of its own" in etcd.play("verify", "--tags", "backup_store").stdout
-    good(etcd.play("site", "--tags", "backup_store", "-e", f"site_give_up=image/{STORE}/{USER}"))
+    assert_succeeded(etcd.play("site", "--tags", "backup_store", "-e", f"site_give_up=image/{STORE}/{USER}"))
     assert etcd.lab.run(STORE, f"ls {IMAGE}.*").count(USER) == 1
     etcd.lab.run(STORE, f"rm {IMAGE}.*")
-    good(etcd.play("backup"))
-    assert len(held(etcd)) == 1
+    assert_succeeded(etcd.play("backup"))
+    assert len(backup_ids(etcd)) == 1

@@ -14,7 +14,7 @@ import pytest
 
 from molecule.etcd.conftest import MEMBERS, Etcd
 from tests.integration import newer_packages
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 pytestmark = pytest.mark.full
 PACKAGES = ("etcd-client", "etcd-server")
@@ -60,14 +60,14 @@ def _no_leftovers(etcd: Etcd) -> Iterator[None]:
     etcd.lab.run("data-a1", "touch /tmp/enough; etcdctl version >/dev/null")
 
 
-def test_nothing_newer_changes_nothing(etcd: Etcd) -> None:
-    output = good(etcd.play("upgrade"))
+def test_upgrade_without_newer_packages_changes_nothing(etcd: Etcd) -> None:
+    output = assert_succeeded(etcd.play("upgrade"))
     assert etcd.record("upgrade")["figures"] == {"members": 0, "packages": "", "switchovers": 0}
     row = next(line for line in output.splitlines() if line.startswith("etcd "))
     assert row.split()[2] == "0", row
 
 
-def test_members_one_by_one_the_leader_last(etcd: Etcd) -> None:
+def test_rolling_upgrade_restarts_leader_last(etcd: Etcd) -> None:
     newer_packages.offer(etcd.lab, MEMBERS, PACKAGES, "1")
     urls = json.dumps([[f"https://{etcd.lab.address(host)}:2379" for host in MEMBERS], etcd.password()])
     leader = etcd.leader()
@@ -81,7 +81,7 @@ def test_members_one_by_one_the_leader_last(etcd: Etcd) -> None:
     writer.stdin.close()
     writer.stdin = None
     start, moment = time.monotonic(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-    good(etcd.play("upgrade"))
+    assert_succeeded(etcd.play("upgrade"))
     etcd.lab.run("data-a1", "touch /tmp/enough")
     statistics = json.loads(writer.communicate(timeout=60)[0])
     print(f"upgrade of three members: {time.monotonic() - start:.0f} s; concurrent writer: {statistics}")
@@ -97,5 +97,5 @@ def test_members_one_by_one_the_leader_last(etcd: Etcd) -> None:
     assert max(start_times, key=lambda host: start_times[host]) == leader, "the leader was not the last to start"
     record = etcd.record("upgrade")
     assert (record["outcome"], record["figures"]["members"], record["figures"]["switchovers"]) == ("succeeded", 3, 1)
-    assert etcd.copies(leader)["manifest"]["time"] >= moment, "no backup was taken before the upgrade"
-    good(etcd.play("verify"))
+    assert etcd.last_backup(leader)["manifest"]["time"] >= moment, "no backup was taken before the upgrade"
+    assert_succeeded(etcd.play("verify"))

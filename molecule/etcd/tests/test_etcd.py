@@ -15,7 +15,7 @@ MEMBERS = ("data-a1", "data-b1", "data-c1")
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_secrets_are_roots_alone(lab: RunningLab, host: str) -> None:
+def test_secrets_are_readable_only_by_root(lab: RunningLab, host: str) -> None:
     listing = lab.ssh(host, "sudo stat -c '%a %U %n' /etc/holdfast/backup/etcd/* /etc/holdfast/etcd/etcdctl.env").stdout
     assert len(listing.splitlines()) == 6
     token = lab.ssh(host, "sudo stat -c '%a %U %G' /etc/holdfast/etcd/token.key").stdout
@@ -23,7 +23,7 @@ def test_secrets_are_roots_alone(lab: RunningLab, host: str) -> None:
     assert all(line.startswith("600 root ") for line in listing.splitlines()), listing
 
 
-def test_a_client_without_a_password_reads_nothing(lab: RunningLab) -> None:
+def test_client_without_password_cannot_read(lab: RunningLab) -> None:
     environment = "set -a; . /etc/holdfast/etcd/etcdctl.env; unset ETCDCTL_USER"
     result = lab.ssh("data-a1", f"sudo sh -c '{environment}; etcdctl get --prefix /'", check=False)
     assert result.returncode != 0
@@ -31,12 +31,12 @@ def test_a_client_without_a_password_reads_nothing(lab: RunningLab) -> None:
 
 
 @pytest.mark.parametrize("unit", ["holdfast-backup-etcd.timer", "holdfast-maintain-etcd.timer"])
-def test_timers_wait(lab: RunningLab, unit: str) -> None:
+def test_timers_are_scheduled(lab: RunningLab, unit: str) -> None:
     state = lab.ssh("data-c1", f"systemctl show --value -p SubState {unit}").stdout.strip()
     assert state in ("waiting", "running")  # running: its service is active; an "elapsed" timer would never fire again
 
 
-def test_the_first_run_leaves_a_copy_in_each_store(lab: RunningLab) -> None:
+def test_first_deploy_writes_backup_to_each_store(lab: RunningLab) -> None:
     reports = [lab.run(host, "cat /var/lib/holdfast/backup/etcd/last.json || true") for host in MEMBERS]
     repositories = next(json.loads(text)["repositories"] for text in reports if text)
     assert {name for name, result in repositories.items() if result["id"]} == {"backup-a1", "backup-b1"}

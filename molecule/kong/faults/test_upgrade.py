@@ -9,51 +9,51 @@ from collections.abc import Iterator
 
 import pytest
 
-from molecule.kong.conftest import Gate
-from tests.asking import asked
+from molecule.kong.conftest import Gateway
+from tests.http_load import continuous_requests
 from tests.integration import newer_packages
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 pytestmark = pytest.mark.full
 
 
 @pytest.fixture(autouse=True, scope="module")
-def _no_leftovers(gate: Gate) -> Iterator[None]:
+def _no_leftovers(gate: Gateway) -> Iterator[None]:
     yield
     newer_packages.withdraw(gate.lab, gate.hosts)
 
 
-def installed(gate: Gate) -> dict[str, str]:
+def installed_versions(gate: Gateway) -> dict[str, str]:
     """Return the installed Kong version of each host."""
     return {
         host: packages["kong"] for host, packages in newer_packages.versions(gate.lab, gate.hosts, ["kong"]).items()
     }
 
 
-def test_members_are_upgraded_in_turn_and_no_request_fails(gate: Gate) -> None:
+def test_rolling_upgrade_drops_no_requests(gate: Gateway) -> None:
     newer_packages.offer(gate.lab, gate.hosts, ["kong"], "1")
     for host in gate.hosts:
         gate.lab.run(host, "apt-get -q update", timeout=180)  # check mode uses the host's cached package lists
-    before, key = installed(gate), gate.key()
-    assert f"would upgrade {len(gate.hosts)} members" in good(gate.play("upgrade", "--check"))
-    assert installed(gate) == before
-    with asked(gate.hosts, lambda _: gate.anywhere(key)) as statuses:
-        good(gate.play("upgrade"))
+    before, key = installed_versions(gate), gate.key()
+    assert f"would upgrade {len(gate.hosts)} members" in assert_succeeded(gate.play("upgrade", "--check"))
+    assert installed_versions(gate) == before
+    with continuous_requests(gate.hosts, lambda _: gate.request_with_failover(key)) as statuses:
+        assert_succeeded(gate.play("upgrade"))
     assert set(statuses) == {200}, statuses
-    assert all(version.endswith("+lab1") for version in installed(gate).values())
+    assert all(version.endswith("+lab1") for version in installed_versions(gate).values())
     rerun = gate.play("upgrade")
-    assert "nothing is newer: no member was touched" in good(rerun)
-    unchanged(rerun)
+    assert "nothing is newer: no member was touched" in assert_succeeded(rerun)
+    assert_unchanged(rerun)
 
 
-def test_nobody_stops_while_another_member_is_down(gate: Gate) -> None:
+def test_upgrade_stops_no_member_while_another_is_down(gate: Gateway) -> None:
     newer_packages.offer(gate.lab, gate.hosts, ["kong"], "2")
-    before, down = installed(gate), gate.hosts[-1]
+    before, down = installed_versions(gate), gate.hosts[-1]
     gate.lab.run(down, "systemctl stop kong")
     result = gate.play("upgrade")
     assert result.returncode != 0
     assert f"{gate.hosts[0]} may not stop now: {down} does not serve" in result.stdout, result.stdout[-3000:]
-    assert installed(gate) == before
-    good(gate.play("site"))
-    good(gate.play("upgrade"))
-    assert all(version.endswith("+lab2") for version in installed(gate).values())
+    assert installed_versions(gate) == before
+    assert_succeeded(gate.play("site"))
+    assert_succeeded(gate.play("upgrade"))
+    assert all(version.endswith("+lab2") for version in installed_versions(gate).values())

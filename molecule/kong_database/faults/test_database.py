@@ -11,15 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from molecule.kong.conftest import deck_file_is_served
-from molecule.kong_database.conftest import Database, Gate, run
-from tests.asking import asked
+from molecule.kong.conftest import assert_deck_file_is_served
+from molecule.kong_database.conftest import Database, Gateway, run
+from tests.http_load import continuous_requests
 from tests.integration import newer_packages
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 #: Marks Kong's latest migrations as not executed. Kong can safely run them again.
-OLDER = "".join(
+REVERT_MIGRATIONS = "".join(
     f"UPDATE schema_meta SET executed = array_remove(executed, '{last}'), last_executed = '{before}'"
     f" WHERE subsystem = '{subsystem}';"
     for subsystem, before, last in (
@@ -28,11 +28,11 @@ OLDER = "".join(
     )
 )
 #: A plugin whose effect is visible in a request.
-MORE = '{"kong_plugins": {"correlation-id": {"header_name": "X-Request-ID"}}}'
-EMPTY = "DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION pg_database_owner;"
+EXTRA_PLUGIN = '{"kong_plugins": {"correlation-id": {"header_name": "X-Request-ID"}}}'
+RESET_SCHEMA = "DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION pg_database_owner;"
 
 
-def all_serve(gate: Gate) -> None:
+def wait_for_all_members(gate: Gateway) -> None:
     """Wait until every member responds, including any that is still starting."""
 
     def all_respond() -> bool:
@@ -44,36 +44,36 @@ def all_serve(gate: Gate) -> None:
     eventually(all_respond, 60, "all members respond")
 
 
-def test_a_leader_that_dies_costs_no_request(gate: Gate, database: Database) -> None:
+def test_database_failover_drops_no_requests(gate: Gateway, database: Database) -> None:
     key, old = gate.key(), database.leader()
-    with asked(gate.hosts, lambda member: gate.office(member, "/", key).status) as statuses:
+    with continuous_requests(gate.hosts, lambda member: gate.office(member, "/", key).status) as statuses:
         gate.lab.stop(old)
         try:
             others = Database(gate.lab, [host for host in database.hosts if host != old])
             eventually(lambda: others.leader() != old, 60, "another member is the leader")
-            good(run(gate, "site", "--limit", "kong", "-e", MORE))
+            assert_succeeded(run(gate, "site", "--limit", "kong", "-e", EXTRA_PLUGIN))
             for host in gate.hosts:
-                assert "x-request-id" in gate.office(host, "/", key).asked
+                assert "x-request-id" in gate.office(host, "/", key).echo
         finally:
             gate.lab.start(old)
-        good(run(gate, "site"))
+        assert_succeeded(run(gate, "site"))
     assert set(statuses) == {200}, statuses
     eventually(database.leader, 60, "the old leader is back")
 
 
-def test_members_go_on_while_the_database_is_away(gate: Gate, database: Database) -> None:
+def test_members_keep_serving_during_a_database_outage(gate: Gateway, database: Database) -> None:
     keys = [gate.key(), gate.key("phone")]
     for host in gate.hosts:  # a restarted member caches the credentials before the first request
         gate.lab.run(host, "systemctl restart kong")
-    all_serve(gate)
-    with asked(gate.hosts, lambda member: gate.office(member, "/", keys[0]).status) as statuses:
+    wait_for_all_members(gate)
+    with continuous_requests(gate.hosts, lambda member: gate.office(member, "/", keys[0]).status) as statuses:
         for host in database.hosts:
             gate.lab.run(host, "systemctl stop haproxy")
         try:
             time.sleep(10)
             for host in gate.hosts:
                 assert gate.office(host, "/", keys[1]).status == 200
-                assert serves(gate, host) == "200"
+                assert health_status(gate, host) == "200"
             result = run(gate, "verify")
             assert result.returncode != 0
         finally:
@@ -81,7 +81,7 @@ def test_members_go_on_while_the_database_is_away(gate: Gate, database: Database
                 gate.lab.run(host, "systemctl start haproxy")
         time.sleep(5)
     assert set(statuses) == {200}, statuses
-    good(run(gate, "verify"))
+    assert_succeeded(run(gate, "verify"))
 
 
 #: Requests a URL and prints the response status.
@@ -95,36 +95,36 @@ except urllib.error.HTTPError as error:
 """
 
 
-def serves(gate: Gate, host: str) -> str:
+def health_status(gate: Gateway, host: str) -> str:
     """Return the status of the health check that a virtual IP uses."""
     url = f"https://{gate.lab.address(host)}:8100/status/serves"
     return gate.lab.run(host, f"python3 - {url}", STATUS).strip()
 
 
-def test_a_member_that_is_about_to_stop_says_so(gate: Gate) -> None:
+def test_draining_member_fails_its_health_check(gate: Gateway) -> None:
     host = gate.hosts[0]
     gate.lab.run(host, "kong drain")
-    assert serves(gate, host) == "503"
+    assert health_status(gate, host) == "503"
     gate.lab.run(host, "systemctl restart kong")
-    all_serve(gate)
-    assert serves(gate, host) == "200"
+    wait_for_all_members(gate)
+    assert health_status(gate, host) == "200"
 
 
-def test_the_password_of_the_database_is_replaced_and_no_request_fails(gate: Gate, database: Database) -> None:
+def test_database_password_rotation_drops_no_requests(gate: Gateway, database: Database) -> None:
     key, old = gate.key(), gate.lab.secret("kong_database/password")
-    with asked(gate.hosts * 3, lambda member: gate.office(member, "/", key).status) as statuses:
-        good(gate.lab.make("rotate", "SECRET=kong_database/password"))
+    with continuous_requests(gate.hosts * 3, lambda member: gate.office(member, "/", key).status) as statuses:
+        assert_succeeded(gate.lab.make("rotate", "SECRET=kong_database/password"))
     assert set(statuses) == {200}, statuses
     assert statuses[200] > 1000
     assert gate.lab.secret("kong_database/password") != old
     users = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname LIKE 'kong%'"
-    assert database.ask(users) in ("kong_app_a", "kong_app_b")
+    assert database.query(users) in ("kong_app_a", "kong_app_b")
     for host in gate.hosts:
         assert old not in gate.lab.run(host, "cat /etc/kong/kong.conf /usr/local/kong/.kong_env")
-    unchanged(run(gate, "site"))
+    assert_unchanged(run(gate, "site"))
 
 
-def test_what_people_made_stays_and_what_they_changed_is_put_right(gate: Gate) -> None:
+def test_manual_entities_are_kept_and_manual_changes_are_reverted(gate: Gateway) -> None:
     host, key = gate.hosts[-1], gate.key()
     gate.admin(host, "/services", {"name": "mine", "url": "http://127.0.0.1:8098"})
     gate.admin(host, "/services/mine/routes", {"name": "mine", "hosts": ["office.gate.internal"], "paths": ["/mine"]})
@@ -134,9 +134,9 @@ def test_what_people_made_stays_and_what_they_changed_is_put_right(gate: Gate) -
     assert verify.returncode != 0
     assert "Kong serves another configuration than the declared one: service office" in verify.stdout
     result = run(gate, "site", "--check")
-    assert "service mine" in good(result) + result.stderr
+    assert "service mine" in assert_succeeded(result) + result.stderr
     result = run(gate, "site")
-    assert "plugin request-termination of service office" in good(result) + result.stderr
+    assert "plugin request-termination of service office" in assert_succeeded(result) + result.stderr
     assert gate.admin(host, "/services/office")["retries"] == 5
     assert gate.office(host, "/mine").status == 200
     for path in ("/routes/mine", "/services/mine"):
@@ -144,66 +144,66 @@ def test_what_people_made_stays_and_what_they_changed_is_put_right(gate: Gate) -
     [plugin] = [item for item in gate.admin(host, "/plugins")["data"] if item["name"] == "request-termination"]
     gate.admin(host, f"/plugins/{plugin['id']}", method="DELETE")
     eventually(lambda: gate.office(host, "/", key).status == 200, 10, "the office service responds")
-    unchanged(run(gate, "site"))
+    assert_unchanged(run(gate, "site"))
 
 
-def test_a_new_route_is_never_served_without_its_plugin(gate: Gate, tmp_path: Path) -> None:
-    deck_file_is_served(gate, tmp_path)
+def test_a_new_route_is_never_served_without_its_plugin(gate: Gateway, tmp_path: Path) -> None:
+    assert_deck_file_is_served(gate, tmp_path)
 
 
-def test_a_removed_consumer_keeps_the_keys_that_others_made(gate: Gate) -> None:
+def test_removed_consumer_keeps_its_undeclared_keys(gate: Gateway) -> None:
     host = gate.hosts[0]
     gate.admin(host, "/consumers/phone/key-auth", {"key": "made-by-a-program"})
     result = run(gate, "site", "-e", json.dumps({"kong_consumers": {"office": {"key": "kong/office"}}}))
-    assert "need them: consumer phone" in good(result) + result.stderr
+    assert "need them: consumer phone" in assert_succeeded(result) + result.stderr
     assert gate.office(host, "/", "made-by-a-program").status == 200
     assert gate.office(host, "/", gate.key("phone")).status == 401
     gate.admin(host, "/consumers/phone/key-auth/made-by-a-program", method="DELETE")
-    good(run(gate, "site"))
+    assert_succeeded(run(gate, "site"))
 
 
-def test_what_kong_refuses_is_not_used(gate: Gate) -> None:
+def test_invalid_configuration_is_not_applied(gate: Gateway) -> None:
     before = gate.admin(gate.hosts[0], "/plugins")
     result = run(gate, "site", "-e", json.dumps({"kong_plugins": {"rate-limitting": {"minute": 5}}}))
     assert result.returncode != 0
     assert "rate-limitting" in result.stdout
     assert gate.admin(gate.hosts[0], "/plugins") == before
-    unchanged(run(gate, "site"))
+    assert_unchanged(run(gate, "site"))
 
 
-def test_a_newer_version_brings_the_schema_up_to_date_and_no_request_fails(gate: Gate, database: Database) -> None:
+def test_upgrade_migrates_the_schema_and_drops_no_requests(gate: Gateway, database: Database) -> None:
     newer_packages.offer(gate.lab, gate.hosts, ["kong"], "1")
     try:
         key = gate.key()
-        database.ask(OLDER)
-        assert {"new_migrations"} <= database.schema(gate.hosts[0]).keys()
-        with asked(gate.hosts, lambda _: gate.anywhere(key)) as statuses:
-            good(run(gate, "upgrade"))
+        database.query(REVERT_MIGRATIONS)
+        assert {"new_migrations"} <= database.migration_status(gate.hosts[0]).keys()
+        with continuous_requests(gate.hosts, lambda _: gate.request_with_failover(key)) as statuses:
+            assert_succeeded(run(gate, "upgrade"))
         assert set(statuses) == {200}, statuses
-        assert not {"new_migrations", "pending_migrations"} & database.schema(gate.hosts[0]).keys()
-        unchanged(run(gate, "site"))
+        assert not {"new_migrations", "pending_migrations"} & database.migration_status(gate.hosts[0]).keys()
+        assert_unchanged(run(gate, "site"))
     finally:
         newer_packages.withdraw(gate.lab, gate.hosts)
 
 
-def test_a_site_that_did_without_gets_a_database(gate: Gate, database: Database) -> None:
-    good(run(gate, "site", "-e", '{"__kong_stored": false}'))
+def test_switch_from_dbless_mode_to_a_database(gate: Gateway, database: Database) -> None:
+    assert_succeeded(run(gate, "site", "-e", '{"__kong_has_database": false}'))
     assert "configuration_hash" in gate.admin(gate.hosts[0], "/status")
-    database.ask(EMPTY)
-    good(run(gate, "site"))
+    database.query(RESET_SCHEMA)
+    assert_succeeded(run(gate, "site"))
     assert "database" in gate.admin(gate.hosts[0], "/status")
-    all_serve(gate)
-    unchanged(run(gate, "site"))
+    wait_for_all_members(gate)
+    assert_unchanged(run(gate, "site"))
 
 
 @pytest.mark.parametrize("after", [0.5, 1.5])
-def test_a_schema_whose_making_was_killed_is_gone_on_with(gate: Gate, database: Database, after: float) -> None:
+def test_killed_schema_bootstrap_is_resumed(gate: Gateway, database: Database, after: float) -> None:
     for host in gate.hosts:
         gate.lab.run(host, "systemctl stop kong")
-    database.ask(EMPTY)
+    database.query(RESET_SCHEMA)
     host = gate.hosts[0]
     gate.lab.run(host, f"timeout -s KILL {after} kong migrations bootstrap -c /etc/kong/kong.conf; true")
-    good(run(gate, "site"))
-    assert not {"new_migrations", "pending_migrations"} & database.schema(host).keys()
-    all_serve(gate)
-    unchanged(run(gate, "site"))
+    assert_succeeded(run(gate, "site"))
+    assert not {"new_migrations", "pending_migrations"} & database.migration_status(host).keys()
+    wait_for_all_members(gate)
+    assert_unchanged(run(gate, "site"))

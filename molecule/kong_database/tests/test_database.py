@@ -5,28 +5,28 @@
 
 from __future__ import annotations
 
-from molecule.kong_database.conftest import Database, Gate, run
-from tests.runs import good
+from molecule.kong_database.conftest import Database, Gateway, run
+from tests.runs import assert_succeeded
 
 
-def test_who_has_a_key_gets_in(gate: Gate) -> None:
+def test_key_authentication_and_acls(gate: Gateway) -> None:
     key = gate.key()
     for host in gate.hosts:
         assert gate.office(host).status == 401
-        echo = gate.office(host, "/a?b=c", key).asked
+        echo = gate.office(host, "/a?b=c", key).echo
         assert (echo["path"], echo["x-consumer-username"]) == ("/a?b=c", "office")
         assert gate.office(host, "/staff", key).status == 200
         assert gate.office(host, "/staff", gate.key("phone")).status == 403
 
 
-def test_the_schema_is_complete_and_belongs_to_the_role(gate: Gate, database: Database) -> None:
-    status = database.schema(gate.hosts[0])
+def test_the_schema_is_complete_and_belongs_to_the_role(gate: Gateway, database: Database) -> None:
+    status = database.migration_status(gate.hosts[0])
     assert status["executed_migrations"]
     assert not {"new_migrations", "pending_migrations"} & status.keys()
-    assert database.ask("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'") == "kong"
+    assert database.query("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'") == "kong"
 
 
-def test_the_ways_to_the_credentials_are_closed(gate: Gate) -> None:
+def test_credentials_are_not_exposed(gate: Gateway) -> None:
     host = gate.hosts[0]
     listening = gate.lab.run(host, "ss -Hltn | awk '{print $4}'").split()
     assert {address for address in listening if address.endswith((":8432", ":8444"))} == {
@@ -42,5 +42,5 @@ def test_the_ways_to_the_credentials_are_closed(gate: Gate) -> None:
     assert gate.lab.run(host, find_readable) == "", "the password is readable by other users"
 
 
-def test_verify_finds_all_in_order(gate: Gate) -> None:
-    good(run(gate, "verify"))
+def test_verify_passes(gate: Gateway) -> None:
+    assert_succeeded(run(gate, "verify"))

@@ -12,8 +12,8 @@ from typing import Any
 
 import yaml
 
-from molecule.kong_database.conftest import Gate, run
-from tests.runs import good
+from molecule.kong_database.conftest import Gateway, run
+from tests.runs import assert_succeeded
 
 #: By stage: the name of the entities, and the number that their attributes derive from. With 0, Kong's defaults apply.
 STAGES = {"created": ("one", 1), "changed": ("one", 2), "reset": ("one", 0), "renamed": ("two", 0), "deleted": ("", 0)}
@@ -74,16 +74,16 @@ def expected(name: str, number: int) -> list[tuple[str, str, list[Any]]]:
     ]
 
 
-def values(gate: Gate, host: str, path: str, attribute: str) -> list[Any]:
+def values(gate: Gateway, host: str, path: str, attribute: str) -> list[Any]:
     response = gate.admin(host, path)
     return [(entity.get("config") or entity)[attribute] for entity in response.get("data", [response])]
 
 
-def counts(gate: Gate, host: str) -> dict[str, int]:
+def counts(gate: Gateway, host: str) -> dict[str, int]:
     return {kind: len(gate.admin(host, f"/{kind}")["data"]) for kind in (*LISTS, *CREDENTIALS)}
 
 
-def test_every_type_converges_at_every_stage(gate: Gate, front: Gate, tmp_path: Path) -> None:
+def test_every_type_converges_at_every_stage(gate: Gateway, front: Gateway, tmp_path: Path) -> None:
     command = (
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout key -out certificate"
     )
@@ -97,7 +97,7 @@ def test_every_type_converges_at_every_stage(gate: Gate, front: Gate, tmp_path: 
         merged = {key: site.get(key, {}) | extra for key, extra in variables.items()}
         (tmp_path / "declared.json").write_text(json.dumps(merged), encoding="utf-8")
         result = run(gate, "site", "--diff", "-e", f"@{tmp_path}/declared.json")
-        assert "Lifecycle-" not in good(result) + result.stderr, stage
+        assert "Lifecycle-" not in assert_succeeded(result) + result.stderr, stage
         for host in hosts:
             for path, attribute, expected_values in expected(name, number) if name else ():
                 assert values(gate, host, path, attribute) == expected_values, (stage, host, path)

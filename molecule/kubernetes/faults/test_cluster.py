@@ -13,11 +13,11 @@ import pytest
 
 from molecule.kubernetes.conftest import CONTROL, KUBECTL, WORKERS, Cluster
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 SITE = ROOT / "playbooks/site.yml"
-PARTS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
+TAGS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
 ETCDCTL = (
     "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt "
     "--key /etc/kubernetes/pki/etcd/healthcheck-client.key"
@@ -27,105 +27,105 @@ ETCDCTL = (
 DATA = "/var/lib/kubernetes/etcd"
 
 
-def keys(lab: RunningLab, host: str) -> set[str]:
+def keys_in_use(lab: RunningLab, host: str) -> set[str]:
     """Return the keys that encrypt the Secrets stored in etcd."""
     command = f"{ETCDCTL} get /registry/secrets/ --prefix --print-value-only"
     return set(lab.run(host, f"{command} | grep -a -o 'k8s:enc:secretbox:v1:key-[0-9a-f]*' | sort -u").split())
 
 
-def declared(lab: RunningLab, host: str) -> list[str]:
+def configured_keys(lab: RunningLab, host: str) -> list[str]:
     """Return the key names in a node's encryption configuration, with the write key first."""
     file = "/etc/holdfast/kubernetes/encryption.yaml"
     return lab.run(host, f"grep -o 'key-[0-9a-f]*' {file}").split()
 
 
-def members(lab: RunningLab) -> dict[str, str]:
+def member_ids(lab: RunningLab) -> dict[str, str]:
     """Return the etcd member IDs by name."""
     listed = json.loads(lab.run(CONTROL[1], f"{ETCDCTL} member list -w json"))["members"]
     return {member.get("name", ""): str(member["ID"]) for member in listed}
 
 
-def test_what_a_copy_holds_comes_back_and_what_came_later_goes(cluster: Cluster) -> None:
+def test_restore_recovers_deleted_objects_and_drops_newer_ones(cluster: Cluster) -> None:
     lab = cluster.lab
     cluster.kubectl("delete namespace kept late --ignore-not-found --wait")
     cluster.kubectl("create namespace kept")
     cluster.kubectl("-n kept create secret generic word --from-literal=word=xyzzy")
-    good(lab.make("backup", "SERVICE=kubernetes"))
+    assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
     cluster.kubectl("-n kept delete secret word")
     cluster.kubectl("create namespace late")
     # Simulate a dedicated disk: a mount point cannot be renamed.
     lab.run(CONTROL[0], f"mountpoint -q {DATA} || mount --bind {DATA} {DATA}")
-    good(lab.make("restore", "SERVICE=kubernetes"))
-    encoded = cluster.live("-n kept secret word")["data"]["word"]
+    assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
+    encoded = cluster.get_json("-n kept secret word")["data"]["word"]
     assert encoded == "eHl6enk="
-    assert "late" not in {namespace["metadata"]["name"] for namespace in cluster.live("namespaces")["items"]}
+    assert "late" not in {namespace["metadata"]["name"] for namespace in cluster.get_json("namespaces")["items"]}
     # Controllers and watches work: the Deployment creates pods, and the pods are scheduled.
     cluster.kubectl("-n kube-system rollout restart deployment coredns")
     cluster.kubectl("-n kube-system rollout status deployment coredns --timeout=180s")
-    unchanged(lab.play(SITE, *PARTS))
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
-def test_a_run_of_the_site_starts_nothing_that_a_restore_has_stopped(cluster: Cluster) -> None:
+def test_deploy_starts_nothing_during_an_unfinished_restore(cluster: Cluster) -> None:
     lab = cluster.lab
-    good(lab.make("backup", "SERVICE=kubernetes"))
-    lab.killed(ROOT / "playbooks/restore.yml", "--tags", "kubernetes", when="Swap the data of all etcd members")
+    assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
+    lab.play_and_kill(ROOT / "playbooks/restore.yml", "--tags", "kubernetes", when="Swap the data of all etcd members")
     eventually(lambda: not lab.run(CONTROL[0], "pgrep -f '[A]nsiballZ' || true"), 200, "the running module exits")
-    for parts in (PARTS, ("--tags", "kubernetes")):
+    for parts in (TAGS, ("--tags", "kubernetes")):
         refused = lab.play(SITE, *parts)
         assert refused.returncode != 0
         assert "a restore of kubernetes, begun at" in " ".join(refused.stdout.split())
         assert not lab.run(CONTROL[0], "pgrep -x kube-apiserver", check=False)
-    good(lab.make("restore", "SERVICE=kubernetes"))
-    unchanged(lab.play(SITE, *PARTS))
+    assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
-def processes(lab: RunningLab) -> dict[str, str]:
+def api_server_pids(lab: RunningLab) -> dict[str, str]:
     """Return the API server PIDs by host."""
     return {host: lab.run(host, "pgrep -x kube-apiserver") for host in CONTROL}
 
 
-def test_flags_that_the_api_server_refuses_are_told_before_anything_stops(cluster: Cluster) -> None:
+def test_invalid_api_server_flags_are_reported_before_any_restart(cluster: Cluster) -> None:
     lab = cluster.lab
-    before = processes(lab)
+    before = api_server_pids(lab)
     # This flag conflicts with the role's authentication configuration file.
-    refused = lab.play(SITE, *PARTS, "-e", json.dumps({"kubernetes_api_arguments": {"oidc-issuer-url": "https://sso"}}))
+    refused = lab.play(SITE, *TAGS, "-e", json.dumps({"kubernetes_api_arguments": {"oidc-issuer-url": "https://sso"}}))
     assert refused.returncode != 0
     assert "kube-apiserver refuses its flags" in refused.stdout
-    assert processes(lab) == before
-    good(lab.play(SITE, *PARTS))  # reverts the reference file kubeadm.yaml to the inventory's values
-    assert processes(lab) == before
+    assert api_server_pids(lab) == before
+    assert_succeeded(lab.play(SITE, *TAGS))  # reverts the reference file kubeadm.yaml to the inventory's values
+    assert api_server_pids(lab) == before
 
 
 @pytest.mark.full
-def test_an_api_server_that_does_not_start_gets_its_old_flags_and_the_others_keep_theirs(cluster: Cluster) -> None:
+def test_a_failing_api_server_is_rolled_back_and_the_others_are_untouched(cluster: Cluster) -> None:
     lab = cluster.lab
-    before = processes(lab)
+    before = api_server_pids(lab)
     # The API server reads this file only after it has validated its flags.
-    refused = lab.play(SITE, *PARTS, "-e", json.dumps({"kubernetes_api_arguments": {"audit-policy-file": "/nowhere"}}))
+    refused = lab.play(SITE, *TAGS, "-e", json.dumps({"kubernetes_api_arguments": {"audit-policy-file": "/nowhere"}}))
     assert refused.returncode != 0
     assert "The manifests of before are back, and serve" in refused.stdout
     assert refused.stdout.count("had its turn before in this run, and failed") >= 1
-    after = processes(lab)
+    after = api_server_pids(lab)
     assert len([host for host in CONTROL if after[host] != before[host]]) == 1
-    good(lab.play(SITE, *PARTS))
-    assert processes(lab) == after
+    assert_succeeded(lab.play(SITE, *TAGS))
+    assert api_server_pids(lab) == after
 
 
 @pytest.mark.full
-def test_manifests_are_mended_when_no_api_server_answers(cluster: Cluster) -> None:
+def test_manifests_are_repaired_when_no_api_server_responds(cluster: Cluster) -> None:
     lab = cluster.lab
     manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml"
     for host in CONTROL:
         lab.run(host, f"sed -i 's/^    - kube-apiserver$/&\\n    - --no-such-flag/' {manifest}")
     gone = "! pgrep -x kube-apiserver"
     eventually(lambda: all(lab.run(host, f"{gone} && echo gone", check=False) for host in CONTROL), 120, "all are down")
-    good(lab.play(SITE, *PARTS))
-    assert cluster.live("nodes")["items"]
-    unchanged(lab.play(SITE, *PARTS))
+    assert_succeeded(lab.play(SITE, *TAGS))
+    assert cluster.get_json("nodes")["items"]
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
-def test_the_space_that_etcd_wastes_comes_back(cluster: Cluster) -> None:
+def test_etcd_maintenance_runs_on_the_leader_only(cluster: Cluster) -> None:
     """The script is tested with the standalone etcd; this checks that it can reach the cluster's etcd."""
     journal = "journalctl -q -o cat -u holdfast-maintain-kubernetes -n 6"
     outputs = [cluster.lab.run(host, f"systemctl start holdfast-maintain-kubernetes; {journal}") for host in CONTROL]
@@ -134,23 +134,23 @@ def test_the_space_that_etcd_wastes_comes_back(cluster: Cluster) -> None:
 
 
 @pytest.mark.full
-def test_a_changed_flag_lands_on_one_control_plane_after_the_other(cluster: Cluster) -> None:
+def test_a_changed_flag_is_rolled_out_to_all_control_plane_nodes(cluster: Cluster) -> None:
     lab = cluster.lab
     flag = ("-e", json.dumps({"kubernetes_api_arguments": {"goaway-chance": "0.001"}}))
-    output = good(lab.play(SITE, *PARTS, "--check", "--diff", *flag))
+    output = assert_succeeded(lab.play(SITE, *TAGS, "--check", "--diff", *flag))
     assert "--goaway-chance=0.001" in output
-    good(lab.play(SITE, *PARTS, *flag))
+    assert_succeeded(lab.play(SITE, *TAGS, *flag))
     for host in CONTROL:
         assert "--goaway-chance=0.001" in lab.run(host, "tr '\\0' '\\n' < /proc/$(pgrep -x kube-apiserver)/cmdline")
-    config = cluster.live("-n kube-system configmap kubeadm-config")["data"]["ClusterConfiguration"]
+    config = cluster.get_json("-n kube-system configmap kubeadm-config")["data"]["ClusterConfiguration"]
     assert "goaway-chance" in config
-    unchanged(lab.play(SITE, *PARTS, *flag))
-    good(lab.play(SITE, *PARTS))
+    assert_unchanged(lab.play(SITE, *TAGS, *flag))
+    assert_succeeded(lab.play(SITE, *TAGS))
     for host in CONTROL:
         assert "goaway-chance" not in lab.run(host, "tr '\\0' '\\n' < /proc/$(pgrep -x kube-apiserver)/cmdline")
 
 
-def test_a_new_name_of_the_api_is_certified_without_a_break(cluster: Cluster) -> None:
+def test_a_new_api_name_is_added_to_certificates_without_a_restart(cluster: Cluster) -> None:
     lab = cluster.lab
 
     def served_names(host: str) -> str:
@@ -160,17 +160,17 @@ def test_a_new_name_of_the_api_is_certified_without_a_break(cluster: Cluster) ->
 
     processes = {host: lab.run(host, "pgrep -x kube-apiserver") for host in CONTROL}
     name = ("-e", json.dumps({"kubernetes_api_names": ["api.example.org"]}))
-    good(lab.play(SITE, *PARTS, *name))
+    assert_succeeded(lab.play(SITE, *TAGS, *name))
     eventually(
         lambda: all("api.example.org" in served_names(host) for host in CONTROL), 90, "API servers serve the name"
     )
     assert {host: lab.run(host, "pgrep -x kube-apiserver") for host in CONTROL} == processes
-    unchanged(lab.play(SITE, *PARTS, *name))
-    good(lab.play(SITE, *PARTS))
+    assert_unchanged(lab.play(SITE, *TAGS, *name))
+    assert_succeeded(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
-def test_certificates_that_are_old_are_renewed_on_one_control_plane_after_the_other(cluster: Cluster) -> None:
+def test_expiring_certificates_are_renewed_with_a_rolling_restart(cluster: Cluster) -> None:
     lab = cluster.lab
     read_serials = (
         "for f in apiserver etcd/server etcd/peer; do openssl x509 -noout -serial -in /etc/kubernetes/pki/$f.crt; done"
@@ -178,45 +178,45 @@ def test_certificates_that_are_old_are_renewed_on_one_control_plane_after_the_ot
     before = {host: lab.run(host, read_serials) for host in CONTROL}
     processes = {host: lab.run(host, "pgrep -x 'etcd|kube-apiserver'") for host in CONTROL}
     old = ("-e", "kubernetes_certificate_renew_days=400")
-    assert "renew" in good(lab.play(SITE, *PARTS, "--check", "-v", *old))
-    good(lab.play(SITE, *PARTS, *old))
+    assert "renew" in assert_succeeded(lab.play(SITE, *TAGS, "--check", "-v", *old))
+    assert_succeeded(lab.play(SITE, *TAGS, *old))
     for host in CONTROL:
         assert not set(lab.run(host, read_serials).split()) & set(before[host].split())
         assert not set(lab.run(host, "pgrep -x 'etcd|kube-apiserver'").split()) & set(processes[host].split())
         # The API server presents the renewed certificate.
         served = f"openssl s_client -connect {lab.address(host)}:6443 </dev/null 2>/dev/null"
         assert lab.run(host, f"{served} | openssl x509 -noout -serial").strip() in lab.run(host, read_serials)
-    unchanged(lab.play(SITE, *PARTS))
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
-def test_another_key_for_secrets_is_used_for_all_of_them_and_the_old_one_goes(cluster: Cluster) -> None:
+def test_encryption_key_rotation_rewrites_all_secrets_and_removes_the_old_key(cluster: Cluster) -> None:
     lab = cluster.lab
-    before = declared(lab, CONTROL[0])
+    before = configured_keys(lab, CONTROL[0])
     assert len(before) == 1
-    cluster.empty("coded")
+    cluster.reset_namespace("coded")
     cluster.kubectl("-n coded create secret generic word --from-literal=word=xyzzy")
-    good(lab.make("backup", "SERVICE=kubernetes"))
-    good(lab.make("rotate", "SECRET=kubernetes/encryption"))
+    assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
+    assert_succeeded(lab.make("rotate", "SECRET=kubernetes/encryption"))
     for host in CONTROL:
-        after = declared(lab, host)
+        after = configured_keys(lab, host)
         assert len(after) == 1
         assert after != before
-    assert keys(lab, CONTROL[0]) == {f"k8s:enc:secretbox:v1:{after[0]}"}
-    assert cluster.live("-n coded secret word")["data"]["word"] == "eHl6enk="
-    unchanged(lab.play(SITE, *PARTS))
+    assert keys_in_use(lab, CONTROL[0]) == {f"k8s:enc:secretbox:v1:{after[0]}"}
+    assert cluster.get_json("-n coded secret word")["data"]["word"] == "eHl6enk="
+    assert_unchanged(lab.play(SITE, *TAGS))
     # A backup from before the rotation is still readable, and is re-encrypted with the current key.
-    good(lab.make("restore", "SERVICE=kubernetes"))
-    assert cluster.live("-n coded secret word")["data"]["word"] == "eHl6enk="
-    assert keys(lab, CONTROL[0]) == {f"k8s:enc:secretbox:v1:{after[0]}"}
-    good(lab.play(SITE, *PARTS))
-    assert declared(lab, CONTROL[0]) == after
+    assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
+    assert cluster.get_json("-n coded secret word")["data"]["word"] == "eHl6enk="
+    assert keys_in_use(lab, CONTROL[0]) == {f"k8s:enc:secretbox:v1:{after[0]}"}
+    assert_succeeded(lab.play(SITE, *TAGS))
+    assert configured_keys(lab, CONTROL[0]) == after
 
 
 @pytest.mark.full
-def test_another_key_signs_tokens_and_those_of_the_old_one_are_refused(cluster: Cluster) -> None:
+def test_service_account_key_rotation_invalidates_old_tokens(cluster: Cluster) -> None:
     lab = cluster.lab
-    cluster.empty("signed")
+    cluster.reset_namespace("signed")
     token_secret = {
         "apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
         "metadata": {"name": "lasting", "annotations": {"kubernetes.io/service-account.name": "default"}},
@@ -232,12 +232,12 @@ def test_another_key_signs_tokens_and_those_of_the_old_one_are_refused(cluster: 
         return "default" if "system:serviceaccount:signed:default" in output else output.strip()
 
     def stored_token() -> str:
-        return base64.b64decode(cluster.live("-n signed secret lasting")["data"]["token"]).decode()
+        return base64.b64decode(cluster.get_json("-n signed secret lasting")["data"]["token"]).decode()
 
     before = stored_token()
     assert (whoami(old), whoami(before)) == ("default", "default")
     started = time.monotonic()
-    good(lab.make("rotate", "SECRET=kubernetes/service_account"))
+    assert_succeeded(lab.make("rotate", "SECRET=kubernetes/service_account"))
     print(f"the service account key was rotated in {time.monotonic() - started:.0f} s")
     new = cluster.kubectl("-n signed create token default").strip()
     assert (whoami(new), whoami(stored_token())) == ("default", "default")
@@ -246,80 +246,80 @@ def test_another_key_signs_tokens_and_those_of_the_old_one_are_refused(cluster: 
     # Workloads get new tokens and keep working.
     cluster.kubectl("-n kube-system rollout restart deployment coredns")
     cluster.kubectl("-n kube-system rollout status deployment coredns --timeout=180s")
-    unchanged(lab.play(SITE, *PARTS))
-    good(lab.play(ROOT / "playbooks/verify.yml"))
+    assert_unchanged(lab.play(SITE, *TAGS))
+    assert_succeeded(lab.play(ROOT / "playbooks/verify.yml"))
 
 
 @pytest.mark.full
-def test_the_first_control_plane_is_replaced_by_an_empty_host(cluster: Cluster) -> None:
+def test_the_first_control_plane_node_is_replaced_by_an_empty_host(cluster: Cluster) -> None:
     lab = cluster.lab
-    before = members(lab)
+    before = member_ids(lab)
     started = time.monotonic()
     lab.lab.renew(CONTROL[0])
-    good(lab.play(SITE))
+    assert_succeeded(lab.play(SITE))
     print(
         f"the first control plane node was replaced in {time.monotonic() - started:.0f} s, including a full deployment"
     )
-    after = members(lab)
+    after = member_ids(lab)
     assert after.keys() == before.keys()
     assert {name for name in after if after[name] != before[name]} == {CONTROL[0]}
     assert lab.run(CONTROL[0], f"{KUBECTL} --server https://{lab.address(CONTROL[0])}:6443 get --raw /readyz") == "ok"
-    unchanged(lab.play(SITE, *PARTS))
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("after", [2.0, 8.0])
-def test_a_join_that_was_killed_goes_on(cluster: Cluster, after: float) -> None:
+def test_an_interrupted_join_resumes(cluster: Cluster, after: float) -> None:
     lab = cluster.lab
     lab.lab.renew(CONTROL[2])
-    lab.killed(SITE, when="Join the cluster", after=after)
-    good(lab.play(SITE))
-    assert set(members(lab)) == set(CONTROL)
+    lab.play_and_kill(SITE, when="Join the cluster", after=after)
+    assert_succeeded(lab.play(SITE))
+    assert set(member_ids(lab)) == set(CONTROL)
     ready = f"{KUBECTL} --server https://{lab.address(CONTROL[2])}:6443 get --raw /readyz"
     eventually(lambda: lab.run(CONTROL[2], ready, check=False) == "ok", 60, "the API server that joined is ready")
-    unchanged(lab.play(SITE, *PARTS))
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
-def test_what_is_left_of_a_lost_majority_goes_on_alone_and_others_join_it(cluster: Cluster) -> None:
+def test_the_survivor_recovers_from_quorum_loss_and_other_nodes_join(cluster: Cluster) -> None:
     lab = cluster.lab
     restore = ("restore", "SERVICE=kubernetes", f"TO={CONTROL[0]}")
     refused = lab.make(*restore)
     assert refused.returncode != 0
     assert "etcd has a leader, so its quorum is not lost" in refused.stdout
-    cluster.empty("newest")
+    cluster.reset_namespace("newest")
     for host in CONTROL[1:]:
         lab.lab.renew(host)
     # Simulate an operator who restarts the survivor before trying anything else.
     lab.run(CONTROL[0], "pkill -KILL -x etcd; systemctl restart kubelet.service")
-    good(lab.make(*restore))
-    assert cluster.live("namespace newest")["status"]["phase"] == "Active"
-    good(lab.play(SITE))
-    assert set(members(lab)) == set(CONTROL)
-    unchanged(lab.play(SITE, *PARTS))
+    assert_succeeded(lab.make(*restore))
+    assert cluster.get_json("namespace newest")["status"]["phase"] == "Active"
+    assert_succeeded(lab.play(SITE))
+    assert set(member_ids(lab)) == set(CONTROL)
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
-def test_a_copy_is_brought_back_when_no_member_of_etcd_can_read_its_data(cluster: Cluster) -> None:
+def test_restore_works_when_all_etcd_members_have_corrupt_data(cluster: Cluster) -> None:
     lab = cluster.lab
-    cluster.empty("kept")
-    good(lab.make("backup", "SERVICE=kubernetes"))
+    cluster.reset_namespace("kept")
+    assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
     for host in CONTROL:
         corrupt = f"head -c 65536 /dev/urandom > {DATA}/member/snap/db"
         lab.run(
             host, f"systemctl stop kubelet.service; pkill -KILL -x etcd; {corrupt}; systemctl start kubelet.service"
         )
-    good(lab.make("restore", "SERVICE=kubernetes"))
-    assert cluster.live("namespace kept")["status"]["phase"] == "Active"
-    unchanged(lab.play(SITE, *PARTS))
+    assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
+    assert cluster.get_json("namespace kept")["status"]["phase"] == "Active"
+    assert_unchanged(lab.play(SITE, *TAGS))
 
 
 @pytest.mark.full
-def test_a_copy_is_brought_to_new_hosts_when_all_control_planes_are_lost(cluster: Cluster) -> None:
+def test_restore_to_new_hosts_when_all_control_plane_nodes_are_lost(cluster: Cluster) -> None:
     lab = cluster.lab
-    cluster.empty("kept")
+    cluster.reset_namespace("kept")
     cluster.kubectl("-n kept create secret generic word --from-literal=word=xyzzy")
-    good(lab.make("backup", "SERVICE=kubernetes"))
+    assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
     before = {host: lab.run(host, "pgrep -x flanneld") for host in WORKERS}
     for host in CONTROL:
         lab.lab.renew(host)
@@ -328,9 +328,9 @@ def test_a_copy_is_brought_to_new_hosts_when_all_control_planes_are_lost(cluster
     output = " ".join(refused.stdout.split())
     assert "copies of an older kubernetes" in output
     assert "holdfast restore kubernetes" in output
-    good(lab.make("restore", "SERVICE=kubernetes"))
-    assert cluster.live("-n kept secret word")["data"]["word"] == "eHl6enk="
-    good(lab.play(SITE))
+    assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
+    assert cluster.get_json("-n kept secret word")["data"]["word"] == "eHl6enk="
+    assert_succeeded(lab.play(SITE))
     assert {host: lab.run(host, "pgrep -x flanneld") for host in WORKERS} == before, "pods on workers were restarted"
-    unchanged(lab.play(SITE, *PARTS))
-    good(lab.play(ROOT / "playbooks/verify.yml"))
+    assert_unchanged(lab.play(SITE, *TAGS))
+    assert_succeeded(lab.play(ROOT / "playbooks/verify.yml"))

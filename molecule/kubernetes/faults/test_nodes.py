@@ -26,7 +26,7 @@ def node(lab: RunningLab) -> str:
     return next(host for host in lab.group("kubernetes_node") if host not in lab.group("kubernetes"))
 
 
-def bring(lab: RunningLab, work: Path, node: str, **mirror: str) -> dict[str, Any]:
+def preload_pause(lab: RunningLab, work: Path, node: str, **mirror: str) -> dict[str, Any]:
     """Run the images module for the pause image and return its result."""
     playbook = work / "play.yml"
     task = {"holdfast.platform.images": {"names": ["pause"], **mirror}, "ignore_errors": True}
@@ -38,11 +38,13 @@ def bring(lab: RunningLab, work: Path, node: str, **mirror: str) -> dict[str, An
     return dict(host)
 
 
-def test_a_damaged_image_is_refused_and_another_one_of_its_name_is_replaced(
+def test_a_corrupt_archive_is_rejected_and_a_mistagged_image_is_replaced(
     lab: RunningLab, node: str, tmp_path: Path
 ) -> None:
     ((artifact, image),) = artifact_lock.load().images(["pause"])
-    artifact_dir = artifacts_mirror.Mirror(artifacts_mirror.default(), "amd64", "build").place(artifact)
+    artifact_dir = artifacts_mirror.Mirror(artifacts_mirror.resolve_directory(), "amd64", "build").directory_for(
+        artifact
+    )
     shutil.copytree(artifact_dir, tmp_path / "mirror" / artifact_dir.name)
     archive = tmp_path / "mirror" / artifact_dir.name / "pause.image.tar"
     content = bytearray(archive.read_bytes())
@@ -56,23 +58,23 @@ def test_a_damaged_image_is_refused_and_another_one_of_its_name_is_replaced(
 
     expected = digest()
     other = next(row.split()[0] for row in lab.run(node, f"{CTR} ls").splitlines() if "coredns" in row)
-    assert bring(lab, tmp_path, node)["changed"] is False
+    assert preload_pause(lab, tmp_path, node)["changed"] is False
     lab.run(node, f"{CTR} rm {image.reference} && {CTR} tag {other} {image.reference}")
     assert digest() not in ("", expected)
-    refused = bring(lab, tmp_path, node, directory=str(tmp_path / "mirror"))
+    refused = preload_pause(lab, tmp_path, node, directory=str(tmp_path / "mirror"))
     assert f"{image.reference}: " in refused["msg"]
     assert "is damaged: its sum is" in refused["msg"]
     assert digest() != expected
-    assert bring(lab, tmp_path, node)["missing"] == [image.reference]
+    assert preload_pause(lab, tmp_path, node)["missing"] == [image.reference]
     assert digest() == expected
     lab.run(node, f"{CTR} rm {image.reference}")
-    refused = bring(lab, tmp_path, node, directory=str(tmp_path))
+    refused = preload_pause(lab, tmp_path, node, directory=str(tmp_path))
     assert f"{image.reference} for amd64: the mirror has no archive" in refused["msg"]
-    assert bring(lab, tmp_path, node)["missing"] == [image.reference]
-    assert bring(lab, tmp_path, node)["changed"] is False
+    assert preload_pause(lab, tmp_path, node)["missing"] == [image.reference]
+    assert preload_pause(lab, tmp_path, node)["changed"] is False
 
 
-def test_a_node_keeps_its_kubelet_and_is_checked_before_anything_changes(
+def test_a_node_keeps_its_kubelet_and_preflight_runs_before_any_change(
     lab: RunningLab, node: str, tmp_path: Path
 ) -> None:
     lock = yaml.safe_load((ROOT / "artifacts.lock.yml").read_text(encoding="utf-8"))

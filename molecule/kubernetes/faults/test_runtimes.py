@@ -12,14 +12,14 @@ from typing import Any
 import pytest
 
 from molecule.kubernetes.conftest import WORKERS, Cluster
-from molecule.kubernetes.web import coredns
+from molecule.kubernetes.web import coredns_image
 from tests.integration.conftest import ROOT
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 NODE = WORKERS[1]
 RUN = (ROOT / "playbooks/site.yml", "--tags", "kubernetes_node", "--limit", NODE)
 #: Mimics GPU toolkits: a wrapper around runc, and a configuration file that registers it.
-THEIRS = """
+INSTALL_CUSTOM_RUNTIME = """
 printf '#!/bin/sh\\ntouch /run/theirs-ran\\nexec runc "$@"\\n' | install /dev/stdin /usr/local/bin/theirs
 install -D -m 644 /dev/stdin /etc/containerd/conf.d/theirs.toml <<END
 version = 3
@@ -36,11 +36,11 @@ def tidy(cluster: Cluster) -> Iterator[None]:
     yield
     cluster.kubectl("delete pod/tried runtimeclass/theirs --ignore-not-found")
     cluster.lab.run(NODE, "rm -f /etc/containerd/conf.d/theirs.toml /usr/local/bin/theirs /run/theirs-ran")
-    good(cluster.lab.play(*RUN))
+    assert_succeeded(cluster.lab.play(*RUN))
 
 
-def start(cluster: Cluster, **spec: Any) -> None:
-    container = {"name": "names", "image": coredns(cluster), "args": ["-dns.port", "1055"]}
+def start_pod(cluster: Cluster, **spec: Any) -> None:
+    container = {"name": "names", "image": coredns_image(cluster), "args": ["-dns.port", "1055"]}
     spec |= {"nodeName": NODE, "terminationGracePeriodSeconds": 1, "containers": [container]}
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "tried"}, "spec": spec}
     cluster.kubectl("apply -f -", json.dumps(pod))
@@ -48,25 +48,25 @@ def start(cluster: Cluster, **spec: Any) -> None:
     assert ready, cluster.kubectl("events --for pod/tried")
 
 
-def test_with_crun_root_of_a_pod_is_nobody_on_the_node(cluster: Cluster) -> None:
+def test_crun_maps_pod_root_to_an_unprivileged_host_user(cluster: Cluster) -> None:
     lab, crun = cluster.lab, ("-e", "kubernetes_node_runtime=crun")
     # The lab masks two files in /proc, and a user namespace can mount proc only if an unmasked mount exists.
     lab.run(NODE, "mountpoint -q /run/proc || mount --mkdir -t proc proc /run/proc")
     before = lab.run(NODE, "pgrep -x 'flanneld|kube-proxy'")
-    good(lab.play(*RUN, *crun, "--check"))
-    good(lab.play(*RUN, *crun))
-    start(cluster, hostUsers=False)
+    assert_succeeded(lab.play(*RUN, *crun, "--check"))
+    assert_succeeded(lab.play(*RUN, *crun))
+    start_pod(cluster, hostUsers=False)
     inside, outside, _ = lab.run(NODE, "cat /proc/$(pgrep -f 'dns.port [1]055')/uid_map").split()
     assert (inside, int(outside) >= 65536) == ("0", True)
     assert lab.run(NODE, "pgrep -x 'flanneld|kube-proxy'") == before
-    unchanged(lab.play(*RUN, *crun))
-    unchanged(lab.play(*RUN, *crun, "--check"))
+    assert_unchanged(lab.play(*RUN, *crun))
+    assert_unchanged(lab.play(*RUN, *crun, "--check"))
 
 
-def test_a_runtime_that_somebody_added_outlives_a_run_and_starts_pods(cluster: Cluster) -> None:
-    cluster.lab.run(NODE, THEIRS)
-    unchanged(cluster.lab.play(*RUN))
+def test_a_custom_runtime_survives_a_deployment_and_starts_pods(cluster: Cluster) -> None:
+    cluster.lab.run(NODE, INSTALL_CUSTOM_RUNTIME)
+    assert_unchanged(cluster.lab.play(*RUN))
     runtime_class = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "theirs"}}
     cluster.kubectl("apply -f -", json.dumps({**runtime_class, "handler": "theirs"}))
-    start(cluster, runtimeClassName="theirs")
+    start_pod(cluster, runtimeClassName="theirs")
     assert cluster.lab.run(NODE, "ls /run/theirs-ran") == "/run/theirs-ran\n"

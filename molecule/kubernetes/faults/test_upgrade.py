@@ -17,11 +17,11 @@ from tests.chaos.judge import acknowledged
 from tests.chaos.ledger import Ledger, writing
 from tests.chaos.services.kubernetes import Kubernetes
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 SITE, UPGRADE = ROOT / "playbooks/site.yml", ROOT / "playbooks/upgrade.yml"
-PARTS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
+TAGS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
 LOCK = ROOT / "artifacts.lock.yml"
 BEFORE = "1.35.4"
 AFTER = re.findall(r"(?m)^  kubernetes:\n    version: (\S+)$", LOCK.read_text())[0]
@@ -51,16 +51,18 @@ spec: {maxUnavailable: 0, selector: {matchLabels: {app: shop}}}
 
 def versions(cluster: Cluster) -> dict[str, str]:
     """Return the kubelet version of each node."""
-    nodes = cluster.live("nodes")["items"]
+    nodes = cluster.get_json("nodes")["items"]
     return {node["metadata"]["name"]: node["status"]["nodeInfo"]["kubeletVersion"] for node in nodes}
 
 
 def cordoned(cluster: Cluster) -> set[str]:
     """Return the cordoned nodes."""
-    return {node["metadata"]["name"] for node in cluster.live("nodes")["items"] if node["spec"].get("unschedulable")}
+    return {
+        node["metadata"]["name"] for node in cluster.get_json("nodes")["items"] if node["spec"].get("unschedulable")
+    }
 
 
-def unlocked(lab: RunningLab, *options: str) -> subprocess.CompletedProcess[str]:
+def upgrade_if_unlocked(lab: RunningLab, *options: str) -> subprocess.CompletedProcess[str]:
     """Run an upgrade and assert that no other controller held the lock."""
     result = lab.play(UPGRADE, "--tags", "kubernetes", *options)
     assert "another controller is at work" not in result.stdout
@@ -78,10 +80,10 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     ignored = ["SystemVerification", "ImagePull"]
     variables = {"mirror_lock": str(lock), "kubernetes_ignored_checks": ignored}
     options = ["-e", json.dumps({**variables, "kubernetes_worker_ignored_checks": ignored})]
-    good(cluster.lab.make("mirror", "NAMES=kubernetes", f"ARGS=-e mirror_lock={lock}"))
+    assert_succeeded(cluster.lab.make("mirror", "NAMES=kubernetes", f"ARGS=-e mirror_lock={lock}"))
     for host in NODES:
         cluster.lab.lab.renew(host)
-    good(cluster.lab.play(SITE, *options))
+    assert_succeeded(cluster.lab.play(SITE, *options))
     assert set(versions(cluster).values()) == {f"v{BEFORE}"}
     yield options
 
@@ -89,92 +91,94 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 @pytest.mark.full
 def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: list[str]) -> None:
     lab = cluster.lab
-    output = good(lab.play(SITE, *PARTS))
+    output = assert_succeeded(lab.play(SITE, *TAGS))
     assert f"keeps it; the lock file says {AFTER}" in output
-    unchanged(lab.play(SITE, *PARTS))
-    assert (set(versions(cluster).values()), Kubernetes(lab).servers()) == ({f"v{BEFORE}"}, {f"v{BEFORE}"})
-    proxy = cluster.live("-n kube-system daemonset kube-proxy")["spec"]["template"]["spec"]["containers"][0]
+    assert_unchanged(lab.play(SITE, *TAGS))
+    assert (set(versions(cluster).values()), Kubernetes(lab).api_server_versions()) == ({f"v{BEFORE}"}, {f"v{BEFORE}"})
+    proxy = cluster.get_json("-n kube-system daemonset kube-proxy")["spec"]["template"]["spec"]["containers"][0]
     assert proxy["image"].endswith(f":v{BEFORE}")
     # A host that joins now would be newer than the cluster.
     lab.lab.renew(WORKERS[1])
     refused = lab.play(SITE)
     assert refused.returncode == 2
     assert f"this host has kubeadm and kubelet v{AFTER}, and the cluster has v{BEFORE}" in refused.stdout
-    good(lab.play(SITE, *older))
+    assert_succeeded(lab.play(SITE, *older))
 
 
 @pytest.mark.full
-def test_it_is_cut_off_held_up_and_goes_on_and_no_write_is_lost(
+def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
     cluster: Cluster, older: list[str], capsys: pytest.CaptureFixture[str]
 ) -> None:
     lab, service = cluster.lab, Kubernetes(cluster.lab)
     host = service.clients[0]
-    image = lab.evaluated("lookup('holdfast.platform.image', 'pause')")
-    cluster.empty("upgraded")
+    image = lab.evaluate("lookup('holdfast.platform.image', 'pause')")
+    cluster.reset_namespace("upgraded")
     cluster.kubectl("apply -f -", SHOP.replace("IMAGE", str(image)))
     cluster.kubectl("-n upgraded rollout status deployment shop --timeout=120s")
     run = "upgrade"
     with writing(Ledger(lab, host, service.rate), service.client, service.prepare(host, run), "upgrade") as entries:
-        output = good(lab.play(UPGRADE, "--tags", "kubernetes", "--check"))
+        output = assert_succeeded(lab.play(UPGRADE, "--tags", "kubernetes", "--check"))
         assert "would upgrade" in output
-        assert service.servers() == {f"v{BEFORE}"}
-        lab.killed(UPGRADE, "--tags", "kubernetes", when="Upgrade the API servers", after=30)
+        assert service.api_server_versions() == {f"v{BEFORE}"}
+        lab.play_and_kill(UPGRADE, "--tags", "kubernetes", when="Upgrade the API servers", after=30)
         # A deployment in the middle of the upgrade reverts nothing.
-        midway_versions = service.servers()
-        deployment = lab.play(SITE, *PARTS)
-        good(deployment)
-        assert midway_versions & {f"v{AFTER}"} <= service.servers()
+        midway_versions = service.api_server_versions()
+        deployment = lab.play(SITE, *TAGS)
+        assert_succeeded(deployment)
+        assert midway_versions & {f"v{AFTER}"} <= service.api_server_versions()
         if midway_versions != {f"v{BEFORE}"}:
             assert "an upgrade was cut off" in deployment.stderr
         # Modules that the killed controller started keep running on the hosts and hold the lock.
-        held = eventually(lambda: unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "the lock is free")
+        held = eventually(
+            lambda: upgrade_if_unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "the lock is free"
+        )
         assert held.returncode == 2, held.stdout
         assert "is held by PodDisruptionBudget keep: 2 pods are healthy, 2 have to be" in held.stdout
         kubelet_versions = versions(cluster)
         assert {kubelet_versions[name] for name in CONTROL} == {f"v{AFTER}"}
         cluster.kubectl("-n upgraded delete poddisruptionbudget keep")
-        good(lab.play(UPGRADE, "--tags", "kubernetes"))
+        assert_succeeded(lab.play(UPGRADE, "--tags", "kubernetes"))
     assert set(versions(cluster).values()) == {f"v{AFTER}"}
-    assert service.servers() == {f"v{AFTER}"}
+    assert service.api_server_versions() == {f"v{AFTER}"}
     assert not cordoned(cluster)
     cluster.kubectl("-n kube-system rollout status daemonset kube-proxy --timeout=180s")
     numbers, gap = acknowledged(entries)
     with capsys.disabled():
         print(f"\n{len(numbers)} writes acknowledged, longest gap {gap:.1f} s")
     assert all(numbers <= set(held) for held in service.present(run).values())
-    rerun = good(lab.play(UPGRADE, "--tags", "kubernetes"))
+    rerun = assert_succeeded(lab.play(UPGRADE, "--tags", "kubernetes"))
     assert "'control_planes': 0, 'nodes': 0" in rerun.replace('"', "'")
-    unchanged(lab.play(SITE, *PARTS))
-    good(lab.play(ROOT / "playbooks/verify.yml"))
+    assert_unchanged(lab.play(SITE, *TAGS))
+    assert_succeeded(lab.play(ROOT / "playbooks/verify.yml"))
 
 
 @pytest.mark.full
-def test_a_zone_is_emptied_for_work_and_filled_again(cluster: Cluster) -> None:
+def test_a_zone_is_drained_and_uncordoned(cluster: Cluster) -> None:
     lab = cluster.lab
-    output = good(lab.make("drain", "ZONE=b"))
+    output = assert_succeeded(lab.make("drain", "ZONE=b"))
     assert "kube-system/" in output or "upgraded/" in output
-    remaining = cluster.live("pods --all-namespaces --field-selector spec.nodeName=application-b1")["items"]
+    remaining = cluster.get_json("pods --all-namespaces --field-selector spec.nodeName=application-b1")["items"]
     assert {owner["kind"] for pod in remaining for owner in pod["metadata"]["ownerReferences"]} == {"DaemonSet"}
     assert cordoned(cluster) == {"control-b1", "application-b1"}
-    good(lab.make("undrain", "ZONE=b"))
+    assert_succeeded(lab.make("undrain", "ZONE=b"))
     assert not cordoned(cluster)
     assert lab.make("drain", "ZONE=x").returncode != 0
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("leaves", [WORKERS[1], CONTROL[2]])
-def test_a_node_is_removed_and_comes_back(cluster: Cluster, leaves: str) -> None:
+def test_a_node_is_removed_and_rejoins(cluster: Cluster, leaves: str) -> None:
     lab = cluster.lab
-    good(lab.make("remove", "SERVICE=kubernetes", f"HOST={leaves}"))
+    assert_succeeded(lab.make("remove", "SERVICE=kubernetes", f"HOST={leaves}"))
     assert leaves not in versions(cluster)
     assert not lab.run(leaves, "ls /etc/kubernetes/manifests/* /etc/kubernetes/*.conf 2>/dev/null", check=False).strip()
-    good(lab.play(SITE))
+    assert_succeeded(lab.play(SITE))
     eventually(lambda: leaves in versions(cluster), 60, "the node has rejoined")
-    unchanged(lab.play(SITE, *PARTS))
-    good(lab.play(ROOT / "playbooks/verify.yml"))
+    assert_unchanged(lab.play(SITE, *TAGS))
+    assert_succeeded(lab.play(ROOT / "playbooks/verify.yml"))
 
 
-def test_what_is_no_node_is_not_removed(cluster: Cluster) -> None:
+def test_removing_an_unknown_node_is_refused(cluster: Cluster) -> None:
     result = cluster.lab.make("remove", "SERVICE=kubernetes", "HOST=nobody")
     assert result.returncode != 0
     assert 'kubernetes_remove_node is "nobody", which is not a node' in result.stdout.replace('\\"', '"')

@@ -10,46 +10,46 @@ import json
 import pytest
 
 from molecule.kubernetes.conftest import CONTROL, NODES, WORKERS, Cluster
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 
-def test_what_somebody_changed_is_put_back(cluster: Cluster) -> None:
+def test_drift_is_reverted(cluster: Cluster) -> None:
     cluster.kubectl(f"label node {WORKERS[0]} platform.holdfast/pool=other example.org/theirs=1 --overwrite")
     cluster.kubectl("-n kube-system delete pdb coredns")
     cluster.kubectl("-n kube-system scale deployment coredns --replicas=1")
     refused = cluster.play("verify")
     assert refused.returncode != 0
-    output = good(cluster.play("site"))
+    output = assert_succeeded(cluster.play("site"))
     assert " changed " in output.partition("\nservice ")[0]
-    labels = cluster.live(f"node {WORKERS[0]}")["metadata"]["labels"]
+    labels = cluster.get_json(f"node {WORKERS[0]}")["metadata"]["labels"]
     assert (labels["platform.holdfast/pool"], labels["example.org/theirs"]) == ("application", "1")
     cluster.kubectl("-n kube-system get pdb coredns")
-    assert cluster.live("-n kube-system deployment coredns")["status"]["readyReplicas"] == 3
-    unchanged(cluster.play("site"))
+    assert cluster.get_json("-n kube-system deployment coredns")["status"]["readyReplicas"] == 3
+    assert_unchanged(cluster.play("site"))
     cluster.kubectl(f"label node {WORKERS[0]} example.org/theirs-")
 
 
-def test_each_zone_has_a_name_server(cluster: Cluster) -> None:
-    pods = cluster.live("-n kube-system pods -l k8s-app=kube-dns")["items"]
+def test_each_zone_has_a_coredns_replica(cluster: Cluster) -> None:
+    pods = cluster.get_json("-n kube-system pods -l k8s-app=kube-dns")["items"]
     nodes = [pod["spec"]["nodeName"] for pod in pods if "deletionTimestamp" not in pod["metadata"]]
-    zones = {cluster.live(f"node {node}")["metadata"]["labels"]["topology.kubernetes.io/zone"] for node in nodes}
+    zones = {cluster.get_json(f"node {node}")["metadata"]["labels"]["topology.kubernetes.io/zone"] for node in nodes}
     assert zones == {"a", "b", "c"}
 
 
 # A CSR with a node's credentials for a name that does not belong to the node.
-FOREIGN = """
+FOREIGN_CSR = """
 cd /tmp && openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout /dev/null \
   -subj /O=system:nodes/CN=system:node:application-a1 -addext subjectAltName=DNS:kubernetes.default 2>/dev/null \
   | base64 -w0
 """
 
 
-def test_a_certificate_for_a_name_of_others_is_not_given(cluster: Cluster) -> None:
+def test_a_csr_for_a_foreign_name_is_not_approved(cluster: Cluster) -> None:
     spec = {
         "signerName": "kubernetes.io/kubelet-serving",
         "usages": ["digital signature", "server auth"],
-        "request": cluster.lab.run(CONTROL[0], FOREIGN).strip(),
+        "request": cluster.lab.run(CONTROL[0], FOREIGN_CSR).strip(),
     }
     metadata = {"name": "foreign"}
     csr = {
@@ -61,15 +61,15 @@ def test_a_certificate_for_a_name_of_others_is_not_given(cluster: Cluster) -> No
     cluster.kubectl("create -f - --as=system:node:application-a1 --as-group=system:nodes", json.dumps(csr))
     try:
         result = cluster.play("site")
-        output = good(result) + result.stderr
+        output = assert_succeeded(result) + result.stderr
         assert "names kubernetes.default, which nobody declared of application-a1" in " ".join(output.split())
-        assert cluster.live("csr foreign")["status"] == {}
+        assert cluster.get_json("csr foreign")["status"] == {}
         assert "kubernetes.default, which nobody" in " ".join(cluster.play("verify").stdout.split())
     finally:
         cluster.kubectl("delete csr foreign")
 
 
-def test_a_certificate_for_the_node_is_given_by_the_timer_s_program(cluster: Cluster) -> None:
+def test_the_timer_approves_a_valid_kubelet_csr(cluster: Cluster) -> None:
     """A kubelet that lost its certificate gets a new one without an Ansible run."""
     node = WORKERS[1]
     cluster.lab.run(node, "rm -f /var/lib/kubelet/pki/kubelet-server-* && systemctl restart kubelet")
@@ -84,13 +84,13 @@ def test_a_certificate_for_the_node_is_given_by_the_timer_s_program(cluster: Clu
 
 
 @pytest.mark.full
-def test_a_volume_keeps_what_a_pod_wrote(cluster: Cluster) -> None:
+def test_a_local_volume_persists_data_across_pods(cluster: Cluster) -> None:
     """An etcd pod claims a node directory, and the next pod reads the data that the previous pod wrote."""
     node = CONTROL[2]
     cluster.lab.run(node, "mkdir -p /srv/volumes/1")
     volume = {"node": node, "path": "/srv/volumes/1", "size": "1Gi", "class": "fast-ssd"}
     declared = json.dumps({"kubernetes_content_local_volumes": [volume]})
-    image = cluster.live(f"-n kube-system pod etcd-{node}")["spec"]["containers"][0]["image"]
+    image = cluster.get_json(f"-n kube-system pod etcd-{node}")["spec"]["containers"][0]["image"]
     command = [
         "etcd",
         "--data-dir=/data/etcd",
@@ -127,16 +127,16 @@ def test_a_volume_keeps_what_a_pod_wrote(cluster: Cluster) -> None:
     }
 
     def etcdctl(arguments: str) -> str:
-        address = cluster.live("pod volume")["status"]["podIP"]
+        address = cluster.get_json("pod volume")["status"]["podIP"]
         return cluster.lab.run(CONTROL[0], f"etcdctl --endpoints=http://{address}:2379 {arguments}")
 
     try:
-        good(cluster.play("site", "-e", declared))
+        assert_succeeded(cluster.play("site", "-e", declared))
         for number in range(2):
             manifest = {"apiVersion": "v1", "kind": "List", "items": [claim, pod]}
             cluster.kubectl("apply -f -", json.dumps(manifest))
             cluster.kubectl("wait pod volume --for=condition=Ready --timeout=120s")
-            assert cluster.live("pod volume")["spec"]["nodeName"] == node
+            assert cluster.get_json("pod volume")["spec"]["nodeName"] == node
             eventually(lambda: etcdctl("endpoint health") or "healthy", 60, "the pod's etcd is healthy")
             if number:
                 assert etcdctl("get kept --print-value-only").strip() == "yes"
@@ -145,12 +145,12 @@ def test_a_volume_keeps_what_a_pod_wrote(cluster: Cluster) -> None:
             cluster.kubectl("delete pod volume --wait")
     finally:
         cluster.kubectl("delete pod,pvc volume --ignore-not-found --wait")
-        good(cluster.play("site"))
+        assert_succeeded(cluster.play("site"))
     assert cluster.kubectl(f"get pv {node}-srv-volumes-1", check=False) == ""
     cluster.lab.run(node, "rm -rf /srv/volumes")
 
 
 def test_all_nodes_are_declared(cluster: Cluster) -> None:
-    nodes = cluster.live("nodes")["items"]
+    nodes = cluster.get_json("nodes")["items"]
     assert {node["metadata"]["name"] for node in nodes} == set(NODES)
     assert {node["metadata"]["labels"]["topology.kubernetes.io/region"] for node in nodes} == {"kubernetes"}

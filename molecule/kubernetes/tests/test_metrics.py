@@ -6,13 +6,13 @@
 from __future__ import annotations
 
 from molecule.kubernetes.conftest import CONTROL, NODES, Cluster
-from tests.metrics import asked
+from tests.metrics import instant_query
 from tests.waiting import eventually
 
 
-def test_every_api_server_and_kubelet_tells_how_it_is(cluster: Cluster) -> None:
+def test_every_api_server_and_kubelet_is_scraped(cluster: Cluster) -> None:
     def all_scraped() -> bool:
-        up = asked(cluster.lab, 'up{job=~"kubernetes.*"} == 1')
+        up = instant_query(cluster.lab, 'up{job=~"kubernetes.*"} == 1')
         scraped = {(sample["metric"]["job"], sample["metric"]["host"]) for sample in up}
         expected = {("kubernetes", host) for host in CONTROL} | {("kubernetes_node", host) for host in NODES}
         assert expected <= scraped, sorted(expected - scraped)
@@ -21,6 +21,6 @@ def test_every_api_server_and_kubelet_tells_how_it_is(cluster: Cluster) -> None:
     eventually(all_scraped, 90, "all targets are scraped")
 
 
-def test_it_is_known_which_nodes_are_ready(cluster: Cluster) -> None:
-    ready = asked(cluster.lab, "holdfast_kubernetes_node_ready == 1")
+def test_every_node_reports_its_readiness(cluster: Cluster) -> None:
+    ready = instant_query(cluster.lab, "holdfast_kubernetes_node_ready == 1")
     assert {sample["metric"]["host"] for sample in ready} == set(NODES)

@@ -13,30 +13,30 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock
 from molecule.kubernetes.conftest import Cluster
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
 JOIN_GROUP = "system:bootstrappers:kubeadm:default-node-token"
 METRICS_GROUP = "system:bootstrappers:holdfast-metrics"
 #: The lock file's artifacts for nodes. The rest belong to other services.
-PROGRAMS = "cni-plugins,containerd,coredns,etcd,flannel,kube-network-policies,kubernetes,metrics-server,pause"
+ARTIFACTS = "cni-plugins,containerd,coredns,etcd,flannel,kube-network-policies,kubernetes,metrics-server,pause"
 
 
-def test_the_balancer_serves_its_own_node_alone(lab: RunningLab) -> None:
+def test_the_load_balancer_listens_only_on_loopback(lab: RunningLab) -> None:
     for host in lab.group("kubernetes_node"):
         rows = lab.run(host, "ss -Hltn 'sport = 7443'").splitlines()
         assert [row.split()[3] for row in rows] == ["127.0.0.1:7443"], host
 
 
-def test_the_package_of_the_balancer_runs_nothing_of_its_own(lab: RunningLab) -> None:
+def test_the_packaged_haproxy_unit_stays_inactive(lab: RunningLab) -> None:
     for host in lab.group("kubernetes_node"):
         lab.run(host, "systemctl start haproxy", check=False)  # as at boot
         states = lab.run(host, "systemctl is-active haproxy kubernetes-balancer", check=False).split()
         assert states == ["inactive", "active"], host
 
 
-def test_kubelets_have_the_settings_of_the_site(lab: RunningLab) -> None:
+def test_kubelets_use_the_site_settings(lab: RunningLab) -> None:
     control = lab.group("kubernetes")[0]
     for host in lab.group("kubernetes_node"):
         response = lab.run(control, f"{KUBECTL} get --raw /api/v1/nodes/{host}/proxy/configz")
@@ -58,7 +58,7 @@ def test_kubelets_have_the_settings_of_the_site(lab: RunningLab) -> None:
 
 
 @pytest.mark.full  # two runs over all nodes
-def test_a_changed_size_of_packets_reaches_nodes_that_have_joined(lab: RunningLab) -> None:
+def test_an_mtu_change_reaches_joined_nodes(lab: RunningLab) -> None:
     node = lab.group("kubernetes_node")[-1]
     conflist = "/etc/cni/net.d/10-containerd-net.conflist"
 
@@ -68,15 +68,15 @@ def test_a_changed_size_of_packets_reaches_nodes_that_have_joined(lab: RunningLa
     play = (ROOT / "playbooks/site.yml", "--tags", "kubernetes_node")
     before = mtu()
     try:
-        good(lab.play(*play, "-e", "kubernetes_node_pod_mtu=1400"))
+        assert_succeeded(lab.play(*play, "-e", "kubernetes_node_pod_mtu=1400"))
         assert mtu() == 1400
     finally:
-        good(lab.play(*play))
+        assert_succeeded(lab.play(*play))
     assert mtu() == before
 
 
-def test_nodes_have_what_mirror_list_tells_and_nothing_else(lab: RunningLab) -> None:
-    output = good(lab.make("mirror-list", f"NAMES={PROGRAMS}"))
+def test_node_artifacts_match_the_mirror_list(lab: RunningLab) -> None:
+    output = assert_succeeded(lab.make("mirror-list", f"NAMES={ARTIFACTS}"))
     listed = {
         tuple(row.split()[:2]) for row in output.splitlines() if " go module " in row or " this collection" in row
     }
@@ -95,14 +95,14 @@ def test_nodes_have_what_mirror_list_tells_and_nothing_else(lab: RunningLab) -> 
     assert installed == listed
 
 
-def test_nothing_is_left_that_lets_a_host_join_under_any_name(cluster: Cluster) -> None:
+def test_no_remaining_token_allows_joining_under_an_arbitrary_name(cluster: Cluster) -> None:
     """Workers join under their own names, and the token of `kubeadm init` expires after two minutes.
 
     Prometheus authenticates with a bootstrap token too. That one stays, and must not be able to request a certificate.
     """
 
     def groups() -> list[str]:
-        tokens = cluster.live("-n kube-system secrets --field-selector type=bootstrap.kubernetes.io/token")["items"]
+        tokens = cluster.get_json("-n kube-system secrets --field-selector type=bootstrap.kubernetes.io/token")["items"]
         return [base64.b64decode(token["data"]["auth-extra-groups"]).decode() for token in tokens]
 
     def may_join(group: str) -> str:

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from molecule.kubernetes.conftest import NODES, Cluster
-from molecule.kubernetes.web import LABELS, answers, coredns, servers
+from molecule.kubernetes.web import LABELS, coredns_image, fetch_from_pod, web_servers
 from tests.waiting import eventually
 
 NAMESPACE = "traffic"
@@ -20,23 +20,21 @@ NAMESPACE = "traffic"
 
 @pytest.fixture(scope="module")
 def pods(cluster: Cluster) -> Iterator[dict[str, Any]]:
-    with servers(cluster, NAMESPACE) as pods_by_node:
+    with web_servers(cluster, NAMESPACE) as pods_by_node:
         yield pods_by_node
 
 
-def test_every_pod_reaches_every_other_one_by_address_by_service_and_by_name(
-    cluster: Cluster, pods: dict[str, Any]
-) -> None:
+def test_pods_reach_each_other_by_ip_service_and_dns_name(cluster: Cluster, pods: dict[str, Any]) -> None:
     assert set(pods) == set(NODES)
-    service = cluster.live(f"-n {NAMESPACE} service web")["spec"]["clusterIP"]
+    service = cluster.get_json(f"-n {NAMESPACE} service web")["spec"]["clusterIP"]
     urls = [f"http://{pod['status']['podIP']}:8080/health" for pod in pods.values()]
     urls += [f"http://{service}/health"] * 5 + [f"http://web.{NAMESPACE}.svc.cluster.local/health"]
     for node, pod in pods.items():
-        assert answers(cluster, pod, urls) == ["OK"] * len(urls), node
+        assert fetch_from_pod(cluster, pod, urls) == ["OK"] * len(urls), node
 
 
 @pytest.mark.usefixtures("pods")
-def test_a_port_of_a_service_is_open_at_every_node_for_whom_the_inventory_names(cluster: Cluster) -> None:
+def test_a_node_port_is_open_only_to_declared_sources(cluster: Cluster) -> None:
     """inventories/kubernetes opens port 30080 to nodes. Port 30081 is not opened."""
 
     def fetch(source: str, node: str, port: int, patience: int) -> str:
@@ -51,14 +49,14 @@ def test_a_port_of_a_service_is_open_at_every_node_for_whom_the_inventory_names(
     assert "timed out" in fetch("backup-a1", NODES[0], 30080, 2)
 
 
-def test_pods_are_in_the_network_of_their_node(cluster: Cluster, pods: dict[str, Any]) -> None:
-    networks = {node["metadata"]["name"]: node["spec"]["podCIDR"] for node in cluster.live("nodes")["items"]}
+def test_pod_ips_are_in_the_pod_cidr_of_their_node(cluster: Cluster, pods: dict[str, Any]) -> None:
+    networks = {node["metadata"]["name"]: node["spec"]["podCIDR"] for node in cluster.get_json("nodes")["items"]}
     assert len(set(networks.values())) == len(NODES)
     for node, pod in pods.items():
         assert pod["status"]["podIP"].rpartition(".")[0] == networks[node].rpartition(".")[0]
 
 
-def test_logs_and_programs_of_pods_are_within_reach(cluster: Cluster, pods: dict[str, Any]) -> None:
+def test_pod_logs_are_accessible(cluster: Cluster, pods: dict[str, Any]) -> None:
     """The API server trusts the kubelet certificates."""
     for node, pod in pods.items():
         logs = cluster.kubectl(f"-n {NAMESPACE} logs {pod['metadata']['name']}")
@@ -76,11 +74,11 @@ def test_every_node_and_pod_has_metrics(cluster: Cluster, pods: dict[str, Any]) 
     eventually(has_metrics, 120, "all nodes and pods have metrics", pause=3)
 
 
-def test_busy_pods_get_more(cluster: Cluster) -> None:
+def test_the_autoscaler_scales_up_a_busy_deployment(cluster: Cluster) -> None:
     """The site's `shop` namespace declares an autoscaler for the `web` Deployment."""
     container = {
         "name": "web",
-        "image": coredns(cluster),
+        "image": coredns_image(cluster),
         "args": ["-dns.port", "1053"],
         "resources": {"requests": {"cpu": "5m", "memory": "4Mi"}},  # actual usage is over three times as much
     }
@@ -93,6 +91,8 @@ def test_busy_pods_get_more(cluster: Cluster) -> None:
     }
     cluster.kubectl("apply -f -", json.dumps(deployment))
     try:
-        eventually(lambda: cluster.live("-n shop deployment web")["spec"]["replicas"] == 4, 180, "there are four pods")
+        eventually(
+            lambda: cluster.get_json("-n shop deployment web")["spec"]["replicas"] == 4, 180, "there are four pods"
+        )
     finally:
         cluster.kubectl("-n shop delete deployment web --wait=false")

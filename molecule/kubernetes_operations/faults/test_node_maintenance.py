@@ -9,7 +9,7 @@ import pytest
 
 from molecule.kubernetes.conftest import CONTROL, NODES, WORKERS, Cluster
 from tests.chaos.services.kubernetes import Kubernetes
-from tests.operating import Holdfast, losing_nothing
+from tests.operating import Holdfast, assert_no_lost_writes
 from tests.waiting import eventually
 
 #: The writers run on the first worker, which is never rebooted.
@@ -18,19 +18,21 @@ MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 
 
 def cordoned(cluster: Cluster) -> set[str]:
-    return {node["metadata"]["name"] for node in cluster.live("nodes")["items"] if node["spec"].get("unschedulable")}
+    return {
+        node["metadata"]["name"] for node in cluster.get_json("nodes")["items"] if node["spec"].get("unschedulable")
+    }
 
 
 def shop_nodes(cluster: Cluster) -> set[str]:
     cluster.kubectl("-n maintenance rollout status deployment shop --timeout=120s")
-    return {pod["spec"]["nodeName"] for pod in cluster.live("-n maintenance pods")["items"]}
+    return {pod["spec"]["nodeName"] for pod in cluster.get_json("-n maintenance pods")["items"]}
 
 
 @pytest.fixture
 def shop(cluster: Cluster) -> None:
     """A deployment whose two pods run on the second worker."""
-    image = cluster.lab.evaluated("lookup('holdfast.platform.image', 'pause')")
-    cluster.empty("maintenance")
+    image = cluster.lab.evaluate("lookup('holdfast.platform.image', 'pause')")
+    cluster.reset_namespace("maintenance")
     cluster.kubectl(f"cordon {CLIENT}")
     try:
         cluster.kubectl(f"-n maintenance create deployment shop --replicas=2 --image={image}")
@@ -104,7 +106,7 @@ def test_a_reboot_of_the_control_planes_loses_no_write_and_keeps_the_cordons_of_
     before = holdfast.boots()
     cluster.kubectl(f"cordon {CONTROL[1]}")
     holdfast("drain", "--host", CONTROL[2], "--yes")
-    with losing_nothing(holdfast.lab, ["kubernetes"], CLIENT) as lines:
+    with assert_no_lost_writes(holdfast.lab, ["kubernetes"], CLIENT) as lines:
         holdfast("reboot", *(f"--host={host}" for host in CONTROL), "--yes")
     with capsys.disabled():
         print("", *lines, sep="\n")

@@ -16,12 +16,12 @@ import pytest
 
 from molecule.logs.conftest import Logs
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 PODS = "/var/log/pods"
 AUDIT = "/var/log/kubernetes/audit"
-FOUND = {
+SOURCES = {
     "units": {},
     "files": {},
     "audit": {f"{AUDIT}/*.log": "kubernetes"},
@@ -30,10 +30,10 @@ FOUND = {
 
 
 @pytest.mark.full
-def test_what_containers_print_goes_by_their_names(logs: Logs) -> None:
+def test_container_logs_are_labeled_with_container_pod_and_namespace(logs: Logs) -> None:
     host, mark = logs.hosts[0], secrets.token_hex(6)
     site = (ROOT / "playbooks/site.yml", "--tags", "collector", "--limit", host)
-    good(logs.lab.play(*site, "-e", json.dumps({"__collector_sources": FOUND})))
+    assert_succeeded(logs.lab.play(*site, "-e", json.dumps({"__collector_sources": SOURCES})))
     directory = f"{PODS}/office_web-7d9f_{mark}/shop"
     now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%f123Z")
     json_line = json.dumps({"msg": f"mark {mark} json", "level": "error", "token": "abc"})
@@ -43,12 +43,12 @@ def test_what_containers_print_goes_by_their_names(logs: Logs) -> None:
         logs.lab.run(host, f"mkdir -p {AUDIT}; cat >> {AUDIT}/audit.log", f"{audit_event}\n")
         logs.lab.run(host, f"mkdir -p {directory}; cat >> {directory}/0.log", lines)
         expected = {"host": host, "service": "shop", "pod": "web-7d9f", "namespace": "office"}
-        text, structured = logs.line(f"mark {mark} text"), logs.line(f"mark {mark} json")
+        text, structured = logs.wait_for_record(f"mark {mark} text"), logs.wait_for_record(f"mark {mark} json")
         assert expected.items() <= text.items()
         assert {**expected, "level": "error", "token": "***"}.items() <= structured.items()
         assert text["@timestamp"] == now
-        audited = eventually(lambda: logs.audited(mark), 20, "the audit log has the user's event")
+        audited = eventually(lambda: logs.audit_events(mark), 20, "the audit log has the user's event")
         assert audited == [{"host": host, "service": "kubernetes", "verb": "delete", "tier": "audit"}]
     finally:
         logs.lab.run(host, f"rm -rf {AUDIT} {PODS}/office_web-7d9f_{mark}")
-        good(logs.lab.play(*site))
+        assert_succeeded(logs.lab.play(*site))

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 
 from molecule.logs.conftest import Logs
 from tests.rotations import rotate
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 #: Resets root's connections to Elasticsearch, which are the collector's.
@@ -31,7 +31,7 @@ def disconnected(logs: Logs, host: str) -> Iterator[None]:
     """Reset the connections of the host's collector, and block new ones."""
     logs.lab.run(host, "nft -f -", RESET)
     try:
-        logs.say(host, "a line that makes the collector use its connection")
+        logs.write_log(host, "a line that makes the collector use its connection")
         rules = "nft list table inet test_logs"
         eventually(lambda: "packets 0 " not in logs.lab.run(host, rules), 40, f"the connection of {host} is reset")
         yield
@@ -39,7 +39,7 @@ def disconnected(logs: Logs, host: str) -> Iterator[None]:
         logs.lab.run(host, "nft delete table inet test_logs")
 
 
-def test_verify_names_the_host_whose_delivery_has_stalled(logs: Logs) -> None:
+def test_verify_reports_the_host_whose_delivery_has_stalled(logs: Logs) -> None:
     stalled, other = logs.hosts[:2]
     logs.lab.run(other, "systemd-run -q --wait --unit=test-unrelated false", check=False)
     try:
@@ -61,12 +61,12 @@ def test_logs_arrive_after_a_ca_rotation(logs: Logs) -> None:
     hosts, mark = logs.hosts, secrets.token_hex(6)
     roots = logs.lab.run(hosts[0], "cat /etc/holdfast/ca.crt")
     collectors = [logs.lab.run(host, PID) for host in hosts]
-    good(rotate(logs.lab, "pki/ca"))
+    assert_succeeded(rotate(logs.lab, "pki/ca"))
     assert roots.strip() not in logs.lab.run(hosts[0], "cat /etc/holdfast/ca.crt")
     for host in hosts:
         with disconnected(logs, host):  # an open connection would outlive the rotation
-            logs.say(host, f"mark {mark} of {host}", "-t", "shop")
+            logs.write_log(host, f"mark {mark} of {host}", "-t", "shop")
     for host in hosts:
-        logs.line(f"mark {mark} of {host}", 90)
+        logs.wait_for_record(f"mark {mark} of {host}", 90)
     assert [logs.lab.run(host, PID) for host in hosts] == collectors
-    good(logs.run("verify", "--tags", "logs,collector,jaeger"))
+    assert_succeeded(logs.run("verify", "--tags", "logs,collector,jaeger"))

@@ -8,7 +8,7 @@ from __future__ import annotations
 import secrets
 
 from molecule.logs.conftest import Logs
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 #: Log directories by service name.
 DIRECTORIES = {
@@ -33,19 +33,19 @@ def test_files_are_collected_or_reported(logs: Logs) -> None:
     files = {f"{directory}/*.log": name for name, directory in DIRECTORIES.items()}
     logs.lab.run(host, BEFORE)
     try:
-        good(logs.run("site", *only, collector_files=files))
+        assert_succeeded(logs.run("site", *only, collector_files=files))
         logs.lab.run(host, AFTER)
         for name in DIRECTORIES.keys() - {"missing"}:
             logs.lab.run(host, f"echo mark {mark} {name} > {DIRECTORIES[name]}/app.log")
         for name in ("plain", "similar", "later", "replaced"):
-            assert logs.line(f"mark {mark} {name}", 100)["service"] == name
+            assert logs.wait_for_record(f"mark {mark} {name}", 100)["service"] == name
         result = logs.run("verify", *only, collector_files=files)
         output = " ".join((result.stdout + result.stderr).split())
         assert result.returncode
         assert [name for name, path in DIRECTORIES.items() if f"cannot see {path}" in output] == ["linked"], output
         assert "a symbolic link leads to /srv/disk2/linked" in output
         assert "/srv/missing does not exist" in output
-        assert logs.found(f"mark {mark} linked") == []
+        assert logs.search(f"mark {mark} linked") == []
     finally:
         logs.lab.run(host, CLEAN)
-        good(logs.run("site", *only))
+        assert_succeeded(logs.run("site", *only))

@@ -9,7 +9,7 @@ import json
 from datetime import UTC, datetime, timedelta
 
 from molecule.logs.conftest import Logs
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 KEEPER = "/etc/holdfast/logs/keeper.json"
 DAILY = ("holdfast-logs-", "holdfast-traces-")
@@ -46,7 +46,7 @@ def test_retention_and_replicas_follow_the_inventory(logs: Logs) -> None:
     [unrelated] = [name for name in survives if name.startswith("unrelated")]
     try:
         result = logs.run("site", "--tags", "logs", logs_replicas=0, logs_keep={"long": "2w", "traces": "3y"})
-        assert "while a zone is down" in " ".join((good(result) + result.stderr).split())
+        assert "while a zone is down" in " ".join((assert_succeeded(result) + result.stderr).split())
         logs.lab.run(host, "systemctl start holdfast-logs")
         counts = replicas(logs)
         assert {name: name in counts for name in survives} == survives
@@ -55,7 +55,7 @@ def test_retention_and_replicas_follow_the_inventory(logs: Logs) -> None:
     finally:
         result = logs.run("site", "--tags", "logs")
         logs.api(host, f"/{unrelated}", "DELETE")
-    assert "while a zone is down" not in " ".join((good(result) + result.stderr).split())
+    assert "while a zone is down" not in " ".join((assert_succeeded(result) + result.stderr).split())
     assert {count for name, count in replicas(logs).items() if name.startswith(DAILY)} == {1}
     assert logs.api(host, "/_cluster/health?wait_for_status=green&timeout=18s")
 

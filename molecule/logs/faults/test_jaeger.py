@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from molecule.logs.conftest import Logs
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 DROP_IN = "/run/systemd/system/holdfast-jaeger.service.d"
 SLOW = "[Service]\nExecStartPre=/bin/sleep 4\n"
@@ -26,7 +26,7 @@ def test_members_restart_one_at_a_time(logs: Logs) -> None:
     for host in members:
         logs.lab.run(host, f"mkdir -p {DROP_IN}; cat > {DROP_IN}/slow.conf", SLOW)
     try:
-        good(logs.run("site", "--tags", "jaeger", jaeger_elasticsearch_settings=SETTINGS))
+        assert_succeeded(logs.run("site", "--tags", "jaeger", jaeger_elasticsearch_settings=SETTINGS))
         one, other = sorted(downtime(logs, host) for host in members)
         assert started < one[0] < one[1] < other[0] < other[1]
         # A member that is down does not block the run: it is started before the other one restarts.
@@ -35,5 +35,5 @@ def test_members_restart_one_at_a_time(logs: Logs) -> None:
     finally:
         for host in members:
             logs.lab.run(host, f"rm -r {DROP_IN}")
-        good(logs.run("site", "--tags", "jaeger"))
+        assert_succeeded(logs.run("site", "--tags", "jaeger"))
     assert downtime(logs, down)[1] < downtime(logs, first if down == last else last)[0]

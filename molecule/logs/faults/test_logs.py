@@ -14,12 +14,12 @@ import pytest
 
 from molecule.logs.conftest import Logs
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 RATE = 500
 #: Writes numbered JSON records to the journal at a fixed rate per second.
-SPEAK = """
+GENERATOR = """
 import json, socket, sys, time
 mark, rate, seconds = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
 journal = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -33,10 +33,10 @@ for number in range(rate * seconds):
 
 
 @contextmanager
-def speaking(logs: Logs, host: str, seconds: int) -> Iterator[None]:
+def generating_logs(logs: Logs, host: str, seconds: int) -> Iterator[None]:
     """Generate logs during the context, then check that each record was delivered exactly once."""
     mark = secrets.token_hex(6)
-    logs.lab.run(host, "cat > /run/speak.py", SPEAK)
+    logs.lab.run(host, "cat > /run/speak.py", GENERATOR)
     unit = f"test-speak-{mark}"
     logs.lab.run(host, f"systemd-run -q --unit={unit} python3 /run/speak.py {mark} {RATE} {seconds}")
     yield
@@ -45,50 +45,52 @@ def speaking(logs: Logs, host: str, seconds: int) -> Iterator[None]:
         lambda: "active" not in logs.lab.run(host, running).split(), seconds + 60, "the log generator has exited"
     )
     expected = RATE * seconds
-    eventually(lambda: logs.told(f"mark {mark}")[0] >= expected, 240, f"all {expected} records have arrived", pause=3)
+    eventually(
+        lambda: logs.count_records(f"mark {mark}")[0] >= expected, 240, f"all {expected} records have arrived", pause=3
+    )
     time.sleep(5)  # allow duplicates to arrive
-    total, distinct = logs.told(f"mark {mark}")
+    total, distinct = logs.count_records(f"mark {mark}")
     assert total == expected
     assert abs(distinct - expected) <= expected * 0.01  # the cardinality is approximate
 
 
 @pytest.mark.full
-def test_no_line_is_lost_or_doubled_while_the_store_is_away(logs: Logs) -> None:
-    with speaking(logs, logs.hosts[0], 40):
+def test_no_record_is_lost_or_duplicated_during_a_backend_outage(logs: Logs) -> None:
+    with generating_logs(logs, logs.hosts[0], 40):
         time.sleep(3)
         for host in logs.members:
             logs.lab.run(host, "systemctl stop elasticsearch", timeout=120)
         time.sleep(15)
         for host in logs.members:
             logs.lab.run(host, "systemctl start elasticsearch", timeout=300)
-    eventually(lambda: not logs.trouble(), 240, "the cluster is healthy")
+    eventually(lambda: not logs.sync_problem(), 240, "the cluster is healthy")
 
 
 @pytest.mark.full
-def test_a_collector_that_dies_goes_on_where_it_was(logs: Logs) -> None:
+def test_a_killed_collector_resumes_at_its_last_position(logs: Logs) -> None:
     host = logs.hosts[0]
-    with speaking(logs, host, 30):
+    with generating_logs(logs, host, 30):
         for _ in range(4):
             time.sleep(5)
             logs.lab.run(host, "systemctl kill -s KILL holdfast-collector")
 
 
 @pytest.mark.full
-def test_a_new_password_costs_no_line(logs: Logs) -> None:
+def test_a_password_rotation_loses_no_record(logs: Logs) -> None:
     before = logs.lab.secret("logs/writer")
-    with speaking(logs, logs.hosts[0], 60):
-        good(logs.lab.make("rotate", "SECRET=logs/writer"))
+    with generating_logs(logs, logs.hosts[0], 60):
+        assert_succeeded(logs.lab.make("rotate", "SECRET=logs/writer"))
     assert logs.lab.secret("logs/writer") != before
     for host in logs.hosts:
-        logs.say(host, f"mark {before[:6]} of {host}")
+        logs.write_log(host, f"mark {before[:6]} of {host}")
     for host in logs.hosts:
-        logs.line(f"mark {before[:6]} of {host}")
-    good(logs.lab.play(ROOT / "playbooks/verify.yml", "--tags", "logs,collector"))
+        logs.wait_for_record(f"mark {before[:6]} of {host}")
+    assert_succeeded(logs.lab.play(ROOT / "playbooks/verify.yml", "--tags", "logs,collector"))
 
 
 @pytest.mark.contract
 @pytest.mark.long
-def test_days_go_when_they_are_older_than_they_are_kept(logs: Logs) -> None:
+def test_expired_indices_are_deleted(logs: Logs) -> None:
     names = {f"holdfast-logs-{tier}-2020.01.01" for tier in ("short", "long", "audit")}
     for name in names:
         logs.api(logs.members[0], f"/{name}", "PUT", {})
@@ -100,16 +102,16 @@ def test_days_go_when_they_are_older_than_they_are_kept(logs: Logs) -> None:
 
 
 @pytest.mark.full
-def test_a_link_in_the_place_of_a_file_shows_nobody_anything(logs: Logs) -> None:
+def test_a_symlinked_log_file_does_not_leak_its_target(logs: Logs) -> None:
     host, mark = logs.members[0], secrets.token_hex(6)
     link = "/var/log/elasticsearch/test_server.json"
     logs.lab.run(
         host, f"echo 'mark {mark}' > /etc/test-secret; chmod 600 /etc/test-secret; ln -s /etc/test-secret {link}"
     )
     try:
-        logs.say(host, f"after {mark}")
-        logs.line(f"after {mark}")
+        logs.write_log(host, f"after {mark}")
+        logs.wait_for_record(f"after {mark}")
         time.sleep(5)
-        assert logs.found(f"mark {mark}") == []
+        assert logs.search(f"mark {mark}") == []
     finally:
         logs.lab.run(host, f"rm -f {link} /etc/test-secret")

@@ -9,20 +9,20 @@ import json
 import secrets
 
 from molecule.logs.conftest import Logs
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 
-def test_a_line_of_each_host_is_found_with_host_zone_service_and_level(logs: Logs) -> None:
+def test_logs_of_each_host_have_host_zone_service_and_level(logs: Logs) -> None:
     mark = secrets.token_hex(6)
     for host in logs.hosts:
-        logs.say(host, f"mark {mark} of {host}", "-p", "user.err", "-t", "shop")
+        logs.write_log(host, f"mark {mark} of {host}", "-p", "user.err", "-t", "shop")
     for host in logs.hosts:
-        line = logs.line(f"mark {mark} of {host}")
+        line = logs.wait_for_record(f"mark {mark} of {host}")
         zone = host[-2]
         assert (line["host"], line["zone"], line["service"], line["level"]) == (host, zone, "shop", "error")
 
 
-def test_what_services_write_goes_by_their_names(logs: Logs) -> None:
+def test_service_logs_are_labeled_with_the_service_name(logs: Logs) -> None:
     names = {"size": 0, "aggs": {"names": {"terms": {"field": "service", "size": 1000}}}}
     response = logs.api(logs.members[0], "/holdfast-logs-*/_search", "POST", names)
     services = {bucket["key"] for bucket in response["aggregations"]["names"]["buckets"]}
@@ -30,23 +30,23 @@ def test_what_services_write_goes_by_their_names(logs: Logs) -> None:
     assert not services & {"patroni", "pgbouncer", "redis-server", "rabbitmq-server", "ES_ECS"}
 
 
-def test_passwords_stay_on_their_host(logs: Logs) -> None:
+def test_passwords_are_masked_before_shipping(logs: Logs) -> None:
     host, mark, password = logs.hosts[0], secrets.token_hex(6), secrets.token_urlsafe(12)
-    logs.say(host, f"mark {mark} postgres://app:{password}@db/x and token={password}")
-    line = logs.line(f"mark {mark}")
+    logs.write_log(host, f"mark {mark} postgres://app:{password}@db/x and token={password}")
+    line = logs.wait_for_record(f"mark {mark}")
     assert line["message"] == f"mark {mark} postgres://app:***@db/x and token=***"
 
 
-def test_a_terminal_reads_them(logs: Logs) -> None:
+def test_the_logs_command_searches_elasticsearch(logs: Logs) -> None:
     host, mark = logs.hosts[-1], secrets.token_hex(6)
-    logs.say(host, f"mark {mark}", "-p", "user.warning", "-t", "shop")
-    logs.line(f"mark {mark}")
-    output = good(logs.lab.make("logs", f"TEXT=mark {mark}", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
+    logs.write_log(host, f"mark {mark}", "-p", "user.warning", "-t", "shop")
+    logs.wait_for_record(f"mark {mark}")
+    output = assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
     assert f"{host} shop warn  mark {mark}" in output
-    assert "no line" in good(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
+    assert "no line" in assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
 
 
-def test_who_writes_can_not_read(logs: Logs) -> None:
+def test_the_writer_cannot_read_logs(logs: Logs) -> None:
     host = logs.hosts[0]
     mode, login = logs.lab.run(
         host, "stat -c %a%U /etc/holdfast/collector/login.json; cat /etc/holdfast/collector/login.json"

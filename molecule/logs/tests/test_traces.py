@@ -13,7 +13,7 @@ import pytest
 
 from molecule.logs.conftest import Logs
 from molecule.nginx.conftest import Edge
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 #: A typical application: it logs the request ID that it receives, and sends a span over OTLP.
@@ -60,14 +60,14 @@ def shop(logs: Logs, edge: Edge) -> Iterator[str]:
 
 
 @pytest.mark.parametrize(("path", "level"), [("/orders", "info"), ("/broken", "error")])
-def test_a_request_is_followed_from_the_proxy_to_its_trace(
+def test_a_request_id_correlates_proxy_log_application_log_and_trace(
     logs: Logs, edge: Edge, shop: str, path: str, level: str
 ) -> None:
     request = edge.get(shop, "shop", path).body
     assert len(request) == 32
 
     def request_lines() -> list[str]:
-        lines = good(logs.lab.make("logs", f"REQUEST={request}")).splitlines()
+        lines = assert_succeeded(logs.lab.make("logs", f"REQUEST={request}")).splitlines()
         return lines if sum(request in line or "GET /" in line for line in lines) >= 3 else []
 
     lines = [
@@ -80,7 +80,7 @@ def test_a_request_is_followed_from_the_proxy_to_its_trace(
     assert any(f"{shop} shop {level}" in line and f"GET {path} took" in line for line in lines)
 
 
-def test_jaeger_shows_the_trace_to_the_proxy_alone(logs: Logs, edge: Edge, shop: str) -> None:
+def test_jaeger_serves_traces_only_through_the_proxy(logs: Logs, edge: Edge, shop: str) -> None:
     request = edge.get(shop, "shop", "/orders").body
 
     def jaeger(path: str) -> Any:

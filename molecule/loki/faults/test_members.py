@@ -10,32 +10,32 @@ import time
 
 import pytest
 
-from molecule.loki.conftest import Lines
+from molecule.loki.conftest import LokiLogs
 from tests.waiting import eventually
 
 #: Logs 100 numbered records per second.
-SPEAK = 'for n in $(seq {count}); do echo "mark {mark} $n"; sleep 0.01; done | logger'
+GENERATOR = 'for n in $(seq {count}); do echo "mark {mark} $n"; sleep 0.01; done | logger'
 
 
-def speaking(loki: Lines, mark: str, count: int) -> None:
+def generate_logs(loki: LokiLogs, mark: str, count: int) -> None:
     """Start generating logs on a host that is not a Loki member."""
-    command = SPEAK.format(count=count, mark=mark)
+    command = GENERATOR.format(count=count, mark=mark)
     host = next(host for host in loki.hosts if host not in loki.members)
     loki.lab.run(host, f"systemd-run -q --collect --unit=shop bash -c '{command}'")
 
 
 @pytest.mark.parametrize("away", [1, 3])
-def test_lines_outlive_members(said: Lines, away: int) -> None:
+def test_logs_survive_member_failures(loki: LokiLogs, away: int) -> None:
     mark, count = secrets.token_hex(6), 2000
-    speaking(said, mark, count)
+    generate_logs(loki, mark, count)
     time.sleep(2)
-    for member in said.members[:away]:
-        said.lab.run(member, "systemctl kill -s KILL loki; systemctl stop loki", timeout=120)
+    for member in loki.members[:away]:
+        loki.lab.run(member, "systemctl kill -s KILL loki; systemctl stop loki", timeout=120)
     time.sleep(15)
-    if away < len(said.members):
-        assert said.count(mark) > 500  # the remaining members still ingest logs and serve queries
-    for member in said.members[:away]:
-        said.lab.run(member, "systemctl start loki")
-    eventually(lambda: said.count(mark) >= count, 180, "all records have arrived", pause=3)
+    if away < len(loki.members):
+        assert loki.count(mark) > 500  # the remaining members still ingest logs and serve queries
+    for member in loki.members[:away]:
+        loki.lab.run(member, "systemctl start loki")
+    eventually(lambda: loki.count(mark) >= count, 180, "all records have arrived", pause=3)
     time.sleep(5)  # allow duplicates to arrive
-    assert said.count(mark) == count
+    assert loki.count(mark) == count

@@ -11,44 +11,48 @@ from urllib.parse import urlencode
 
 import pytest
 
-from molecule.loki.conftest import Lines
+from molecule.loki.conftest import LokiLogs
 from tests.lab.machine import LabError
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 
-def complete(loki: Lines, mark: str, member: str) -> bool:
+def has_all_records(loki: LokiLogs, mark: str, member: str) -> bool:
     """Return whether a member finds the record of every host."""
-    return len(loki.found(mark, member)) == len(loki.hosts)
+    return len(loki.search(mark, member)) == len(loki.hosts)
 
 
-def test_a_line_of_each_host_is_found_at_each_member(said: Lines) -> None:
+def test_logs_of_each_host_are_searchable_on_each_member(loki: LokiLogs) -> None:
     mark = secrets.token_hex(6)
-    for host in said.hosts:
-        said.say(host, f"mark {mark} token=abc", "-p", "user.err", "-t", "shop")
-    for member in said.members:
-        eventually(partial(complete, said, mark, member), 30, f"{member} has all records")
-    for text, labels in said.found(mark):
+    for host in loki.hosts:
+        loki.write_log(host, f"mark {mark} token=abc", "-p", "user.err", "-t", "shop")
+    for member in loki.members:
+        eventually(partial(has_all_records, loki, mark, member), 30, f"{member} has all records")
+    for text, labels in loki.search(mark):
         assert text == f"mark {mark} token=***"
         assert (labels["service"], labels["level"], labels["zone"]) == ("shop", "error", labels["host"][-2])
 
 
-def test_a_terminal_reads_them(said: Lines) -> None:
-    host, mark = said.hosts[-1], secrets.token_hex(6)
-    said.say(host, f'{{"message": "mark {mark} (a+b)", "request_id": "{mark}"}}', "-p", "user.warning", "-t", "shop")
-    eventually(lambda: bool(said.found(mark)), 30, "the record has arrived")
-    output = good(said.lab.make("logs", f"TEXT=mark {mark} (a+b)", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
+def test_the_logs_command_searches_loki(loki: LokiLogs) -> None:
+    host, mark = loki.hosts[-1], secrets.token_hex(6)
+    loki.write_log(
+        host, f'{{"message": "mark {mark} (a+b)", "request_id": "{mark}"}}', "-p", "user.warning", "-t", "shop"
+    )
+    eventually(lambda: bool(loki.search(mark)), 30, "the record has arrived")
+    output = assert_succeeded(
+        loki.lab.make("logs", f"TEXT=mark {mark} (a+b)", "SERVICE=shop", "LEVEL=warn", f"HOST={host}")
+    )
     assert f"{host} shop warn  mark {mark} (a+b)" in output
-    assert f"mark {mark} (a+b)" in good(said.lab.make("logs", f"REQUEST={mark}"))
-    assert "no line" in good(said.lab.make("logs", f"TEXT={mark}", "LEVEL=error"))
+    assert f"mark {mark} (a+b)" in assert_succeeded(loki.lab.make("logs", f"REQUEST={mark}"))
+    assert "no line" in assert_succeeded(loki.lab.make("logs", f"TEXT={mark}", "LEVEL=error"))
 
 
-def test_nobody_reads_without_a_certificate(said: Lines) -> None:
-    address = f"{said.lab.address(said.members[0])}:3100"
+def test_reading_requires_a_client_certificate(loki: LokiLogs) -> None:
+    address = f"{loki.lab.address(loki.members[0])}:3100"
     command = f"(echo 'GET /ready HTTP/1.0'; echo; sleep 1) | openssl s_client -quiet -connect {address} 2>&1"
-    assert "certificate required" in said.lab.run(said.members[0], command, check=False)
+    assert "certificate required" in loki.lab.run(loki.members[0], command, check=False)
 
 
-def test_no_host_can_delete_logs(said: Lines) -> None:
+def test_no_host_can_delete_logs(loki: LokiLogs) -> None:
     with pytest.raises(LabError, match="403"):
-        said.write(said.members[0], "/loki/api/v1/delete?" + urlencode({"query": '{host="none"}', "start": 1700000000}))
+        loki.write(loki.members[0], "/loki/api/v1/delete?" + urlencode({"query": '{host="none"}', "start": 1700000000}))

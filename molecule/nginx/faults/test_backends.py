@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from molecule.nginx.conftest import Edge
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 #: A name server. /run/dns/<name> contains the address of a name; other names do not exist.
@@ -68,12 +68,12 @@ def shop(office: Edge) -> Iterator[Edge]:
         "/site/": {"to": ["https://localhost:8093"]},
     }
     try:
-        good(office.deploy(nginx_sites={"shop": {"paths": paths}}))
+        assert_succeeded(office.deploy(nginx_sites={"shop": {"paths": paths}}))
         eventually(lambda: status(office, "/") == 200, 10, "nginx has reloaded")
         yield office
     finally:
         office.lab.run(office.hosts[0], CLEAN)
-        good(office.deploy())
+        assert_succeeded(office.deploy())
 
 
 def status(edge: Edge, path: str) -> int:
@@ -87,7 +87,7 @@ def status(edge: Edge, path: str) -> int:
 @pytest.mark.parametrize(
     ("path", "expected", "attempts"), [("/late", 504, 1), ("/busy", 503, 1), ("/huge", 502, 1), ("/crash", 502, 3)]
 )
-def test_a_bad_request_fails_alone(shop: Edge, path: str, expected: int, attempts: int) -> None:
+def test_bad_request_does_not_affect_other_requests(shop: Edge, path: str, expected: int, attempts: int) -> None:
     shop.lab.run(shop.hosts[0], ": >/run/echo.log")
     for _ in range(7):  # enough to mark both backends as failed
         assert status(shop, path) == expected
@@ -99,7 +99,7 @@ def test_large_cookies_pass(shop: Edge) -> None:
     assert status(shop, "/login") == 200
 
 
-def test_a_dead_backend_costs_no_request(shop: Edge) -> None:
+def test_dead_backend_drops_no_requests(shop: Edge) -> None:
     assert {status(shop, "/half/") for _ in range(10)} == {200}
 
 

@@ -11,9 +11,9 @@ import time
 import pytest
 
 from molecule.nginx.conftest import Edge
-from tests.asking import asked
+from tests.http_load import continuous_requests
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 SITE = ROOT / "playbooks/site.yml"
 
@@ -26,7 +26,7 @@ def test_pages_and_files(office: Edge) -> None:
     assert script.headers["cache-control"] == "max-age=2592000"
 
 
-def test_what_a_server_behind_is_told(office: Edge) -> None:
+def test_headers_sent_to_the_backend(office: Edge) -> None:
     host = office.hosts[0]
     echo = office.get(host, "office", "/api/orders?token=sesame", ("ada", "her own")).echo
     assert (echo["path"], echo["x-forwarded-proto"]) == ("/orders?token=sesame", "https")
@@ -37,8 +37,8 @@ def test_what_a_server_behind_is_told(office: Edge) -> None:
     assert "sesame" not in json.dumps(log)
 
 
-def test_who_gets_in(office: Edge) -> None:
-    user = office.lab.evaluated("lookup('holdfast.platform.user', 'nginx/office', 'office')")
+def test_authentication_allowlist_and_rate_limit(office: Edge) -> None:
+    user = office.lab.evaluate("lookup('holdfast.platform.user', 'nginx/office', 'office')")
     host, login = office.hosts[0], (user, office.lab.secret("nginx/office"))
     assert office.get(host, "office", "/private/").status == 401
     assert office.get(host, "office", "/private/", (login[0], "wrong")).status == 401
@@ -48,7 +48,7 @@ def test_who_gets_in(office: Edge) -> None:
 
 
 @pytest.mark.contract
-def test_settings_that_nginx_refuses_are_not_used(edge: Edge) -> None:
+def test_invalid_configuration_is_not_applied(edge: Edge) -> None:
     """The rejected configuration renames the site, so it also needs a new certificate."""
     host, files = edge.hosts[0], "cat /etc/nginx/nginx.conf /etc/holdfast/pki/nginx/nginx.crt"
     before = edge.lab.run(host, files)
@@ -60,17 +60,17 @@ def test_settings_that_nginx_refuses_are_not_used(edge: Edge) -> None:
     assert edge.get(edge.hosts[0], "prometheus", "/").status == 401
 
 
-def test_new_settings_cost_no_request(office: Edge) -> None:
-    with asked(office.hosts, lambda host: office.get(host, "office", "/api/").status) as statuses:
-        good(office.lab.play(SITE, "--tags", "nginx", "-e", "nginx_body_size=11M"))
-        good(office.lab.play(SITE, "--tags", "nginx"))
+def test_configuration_change_drops_no_requests(office: Edge) -> None:
+    with continuous_requests(office.hosts, lambda host: office.get(host, "office", "/api/").status) as statuses:
+        assert_succeeded(office.lab.play(SITE, "--tags", "nginx", "-e", "nginx_body_size=11M"))
+        assert_succeeded(office.lab.play(SITE, "--tags", "nginx"))
     assert set(statuses) == {200}
     assert statuses[200] > 100
 
 
-def test_a_lost_server_behind_costs_no_request(edge: Edge) -> None:
+def test_backend_host_failure_drops_no_requests(edge: Edge) -> None:
     server = edge.lab.group("prometheus")[0]
-    with asked(edge.hosts, lambda host: edge.get(host, "prometheus", "/").status) as statuses:
+    with continuous_requests(edge.hosts, lambda host: edge.get(host, "prometheus", "/").status) as statuses:
         time.sleep(2)
         edge.lab.stop(server)
         time.sleep(15)

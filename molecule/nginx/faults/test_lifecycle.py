@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from molecule.nginx.conftest import Answer, Edge
-from tests.runs import good
+from molecule.nginx.conftest import Edge, Response
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 TO = {"to": "http://127.0.0.1:8099"}
@@ -64,10 +64,10 @@ CHANGED: dict[str, Any] = {
 #: All optional keys are removed, and the site is renamed.
 REMOVED: dict[str, Any] = {"nginx_sites": {"store": {"names": ["shop.edge.internal"], "paths": {"/": TO}}}}
 
-Get = Callable[..., Answer]
+Get = Callable[..., Response]
 CLIENT = {"X-Forwarded-For": "192.0.2.7"}
 #: What a client sees after each of the three runs.
-SEEN: dict[str, tuple[Callable[[Get], Any], Any, Any, Any]] = {
+EXPECTED: dict[str, tuple[Callable[[Get], Any], Any, Any, Any]] = {
     "boolean header": (lambda get: get("/").headers.get("x-dns-prefetch-control"), "off", "on", None),
     "header of two lines": (lambda get: get("/").headers.get("x-policy"), 'a "b" \\n; c', "d", None),
     "removed header": (lambda get: get("/").headers.get("x-frame-options"), None, None, "SAMEORIGIN"),
@@ -95,7 +95,7 @@ SEEN: dict[str, tuple[Callable[[Get], Any], Any, Any, Any]] = {
 }
 
 
-def certified(edge: Edge, name: str) -> bool:
+def certificate_covers(edge: Edge, name: str) -> bool:
     """Return whether the certificate of the first host includes a name."""
     try:
         edge.get(edge.hosts[0], name, "/")
@@ -106,15 +106,15 @@ def certified(edge: Edge, name: str) -> bool:
 
 @pytest.mark.parametrize(("stage", "variables"), [(1, CREATED), (2, CHANGED), (3, REMOVED)])
 def test_a_site_converges(office: Edge, stage: int, variables: dict[str, Any]) -> None:
-    def get(path: str, **more: Any) -> Answer:
+    def get(path: str, **more: Any) -> Response:
         return office.get(office.hosts[0], "shop", path, **more)
 
-    good(office.deploy(**variables))
-    eventually(lambda: certified(office, LONG) == (stage == 1), 10, "nginx has reloaded")
-    assert {name: row[0](get) for name, row in SEEN.items()} == {name: row[stage] for name, row in SEEN.items()}
+    assert_succeeded(office.deploy(**variables))
+    eventually(lambda: certificate_covers(office, LONG) == (stage == 1), 10, "nginx has reloaded")
+    assert {name: row[0](get) for name, row in EXPECTED.items()} == {name: row[stage] for name, row in EXPECTED.items()}
 
 
 def test_a_deleted_site_is_gone(office: Edge) -> None:
-    good(office.deploy())
-    eventually(lambda: not certified(office, "shop"), 10, "the certificate no longer includes the name")
+    assert_succeeded(office.deploy())
+    eventually(lambda: not certificate_covers(office, "shop"), 10, "the certificate no longer includes the name")
     assert office.get(office.hosts[0], "office", "/", Host="shop.edge.internal").status == 404

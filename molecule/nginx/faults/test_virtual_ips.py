@@ -15,7 +15,7 @@ import yaml
 
 from molecule.nginx.conftest import Edge
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 HOSTS = ("edge-a1", "watch-a1", "edge-b1")
@@ -62,12 +62,12 @@ def holders(edge: Edge, address: str) -> list[str]:
 
 def test_each_virtual_ip_has_its_own_election(edge: Edge, options: tuple[str, ...]) -> None:
     web, queue, other = addresses(edge)
-    good(edge.lab.play(ROOT / "playbooks/site.yml", *options, "--tags", "base,nginx,keepalived"))
+    assert_succeeded(edge.lab.play(ROOT / "playbooks/site.yml", *options, "--tags", "base,nginx,keepalived"))
     eventually(lambda: [len(holders(edge, vip)) for vip in (web, queue, other)] == [1, 1, 1], 30, "one holder each")
     with closing(http.client.HTTPSConnection(web, context=edge.trust, timeout=5)) as connection:
         connection.request("GET", "/-/ready")
         assert connection.getresponse().read() == b"ready\n"
-    good(edge.lab.play(ROOT / "playbooks/verify.yml", *options, "--tags", "keepalived"))
+    assert_succeeded(edge.lab.play(ROOT / "playbooks/verify.yml", *options, "--tags", "keepalived"))
 
     (first,) = holders(edge, queue)
     (second,) = {"edge-a1", "watch-a1"} - {first}

@@ -8,10 +8,10 @@ from __future__ import annotations
 from molecule.nginx.conftest import Edge
 
 
-def test_a_service_answers_by_its_name(edge: Edge) -> None:
-    login = edge.lab.evaluated("lookup('holdfast.platform.user', 'prometheus/web', 'admin')")
+def test_service_is_routed_by_host_name(edge: Edge) -> None:
+    login = edge.lab.evaluate("lookup('holdfast.platform.user', 'prometheus/web', 'admin')")
     password = edge.lab.secret("prometheus/web")
-    zones = {edge.lab.evaluated(f"hostvars['{host}'].zone") for host in edge.hosts}
+    zones = {edge.lab.evaluate(f"hostvars['{host}'].zone") for host in edge.hosts}
     assert len(zones) > 1
     for host in edge.hosts:
         assert edge.get(host, "prometheus", "/api/v1/query?query=1").status == 401
@@ -20,11 +20,11 @@ def test_a_service_answers_by_its_name(edge: Edge) -> None:
         assert response.headers["x-content-type-options"] == "nosniff"
 
 
-def test_other_names_get_nothing(edge: Edge) -> None:
+def test_unknown_host_name_returns_404(edge: Edge) -> None:
     assert edge.get(edge.hosts[0], edge.hosts[0], "/").status == 404
 
 
-def test_figures_are_for_who_shows_a_certificate(edge: Edge) -> None:
+def test_metrics_require_a_client_certificate(edge: Edge) -> None:
     """The exporter cannot verify client certificates, so it listens on localhost and nginx verifies them."""
     host, scraper = edge.hosts[0], edge.lab.group("prometheus")[0]
     pki, endpoint = "/etc/holdfast/pki/prometheus/prometheus", f"{edge.lab.address(host)}:9113"

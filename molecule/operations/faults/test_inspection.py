@@ -13,7 +13,7 @@ from tests.waiting import eventually
 
 
 @pytest.mark.smoke
-def test_status_names_the_real_leaders_and_their_replicas(holdfast: Holdfast) -> None:
+def test_status_reports_the_actual_leaders_and_their_replicas(holdfast: Holdfast) -> None:
     status = holdfast.services()
     for name in {"postgresql", "redis", "consul", "elasticsearch"} & status.keys():
         assert status[name]["leader"] == services.load(name, holdfast.lab).leader()
@@ -63,7 +63,7 @@ def test_backups_are_listed_while_postgresql_is_down(holdfast: Holdfast) -> None
             holdfast.lab.run(host, "systemctl start patroni")
 
 
-def test_status_and_verify_say_that_the_site_serves_without_a_zone(holdfast: Holdfast) -> None:
+def test_status_and_verify_report_a_degraded_site_when_a_zone_is_down(holdfast: Holdfast) -> None:
     holdfast.lab.lab.zone_kill("b")
     try:
         eventually(lambda: holdfast.run("status").returncode == 1, 120, "new leaders are elected", 10)

@@ -11,7 +11,7 @@ import pytest
 
 from tests.chaos import services
 from tests.lab.running import ROOT
-from tests.operating import Holdfast, losing_nothing
+from tests.operating import Holdfast, assert_no_lost_writes
 
 DATA = ["data-a1", "data-b1", "data-c1"]
 CLIENT = "--http.config.file=/etc/holdfast/alertmanager/client.yml --alertmanager.url=https://$(hostname -f):9093"
@@ -29,7 +29,7 @@ def test_a_switchover_moves_the_leader_to_the_named_member(
 ) -> None:
     before = holdfast.services()
     targets = {name: max(set(DATA) - {before[name]["leader"]}) for name in ("etcd", "postgresql", "redis")}
-    with losing_nothing(holdfast.lab, ["postgresql", "redis"]) as lines:
+    with assert_no_lost_writes(holdfast.lab, ["postgresql", "redis"]) as lines:
         for name, target in targets.items():
             assert f"{target} is now the leader" in holdfast("switchover", name, "--to", target, "--yes")
     report(capsys, lines)
@@ -40,13 +40,13 @@ def test_a_switchover_moves_the_leader_to_the_named_member(
     assert "rabbitmq has no leader to move" in holdfast("switchover", "rabbitmq", "--yes", code=2)
 
 
-def test_a_restart_takes_the_leader_last(holdfast: Holdfast, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_rolling_restart_restarts_the_leader_last(holdfast: Holdfast, capsys: pytest.CaptureFixture[str]) -> None:
     def start_times() -> dict[str, int]:
         show = "systemctl show patroni --value -p ExecMainStartTimestampMonotonic"
         return {host: int(holdfast.lab.run(host, show)) for host in DATA}
 
     leader, before = holdfast.services()["postgresql"]["leader"], start_times()
-    with losing_nothing(holdfast.lab, ["postgresql"]) as lines:
+    with assert_no_lost_writes(holdfast.lab, ["postgresql"]) as lines:
         holdfast("restart", "postgresql", "--yes")
     report(capsys, lines)
     after = start_times()
@@ -82,8 +82,8 @@ def test_an_interrupted_rolling_reboot_resumes_and_loses_no_write(
     lab, before = holdfast.lab, holdfast.boots()
     hosts = sorted(before.keys() - {"app-c1"})  # the writers run there
     selection = ("--extra-vars", json.dumps({"reboot_host": hosts}))
-    with losing_nothing(lab, ["postgresql", "redis", "rabbitmq", "consul", "elasticsearch"]) as lines:
-        lab.killed(
+    with assert_no_lost_writes(lab, ["postgresql", "redis", "rabbitmq", "consul", "elasticsearch"]) as lines:
+        lab.play_and_kill(
             ROOT / "playbooks/reboot.yml",
             *selection,
             when=lambda _: any(count > before[host] for host, count in holdfast.boots().items() if host in DATA),

@@ -36,7 +36,7 @@ def store_down(lab: RunningLab, store: str = DOWN) -> Iterator[None]:
 
 
 @contextmanager
-def hold(lab: RunningLab, host: str, size: int) -> Iterator[None]:
+def wal_queue_limit(lab: RunningLab, host: str, size: int) -> Iterator[None]:
     """Temporarily set how many bytes of WAL are queued for a store that is down."""
     old = lab.run(host, f"cat {SETTINGS}")
     lab.run(host, f"cat > {SETTINGS}", stdin=json.dumps({**json.loads(old), "hold": size}))
@@ -46,7 +46,7 @@ def hold(lab: RunningLab, host: str, size: int) -> Iterator[None]:
         lab.run(host, f"cat > {SETTINGS}", stdin=old)
 
 
-def copying(lab: RunningLab, host: str) -> bool:
+def is_backup_running(lab: RunningLab, host: str) -> bool:
     return "activating" in lab.run(host, "systemctl is-active holdfast-postgresql-backup@now.service || true")
 
 
@@ -54,13 +54,13 @@ def labels(lab: RunningLab, store: str) -> list[str]:
     return [backup["label"] for backup in report(lab)[store]["backups"]]
 
 
-def switch(lab: RunningLab, host: str) -> str:
+def switch_wal(lab: RunningLab, host: str) -> str:
     """Write a WAL record, switch the segment, and return its name."""
     sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
     return as_postgres(lab, host, f'psql -XAtq -F " " -c "{sql}"').split()[1]
 
 
-def test_the_next_backup_goes_to_the_other_store_and_the_check_says_so(lab: RunningLab) -> None:
+def test_backup_goes_to_other_store_and_verify_reports_the_outage(lab: RunningLab) -> None:
     with store_down(lab):
         before = labels(lab, OTHER)
         run = lab.play(BACKUP, "--tags", "postgresql")
@@ -78,15 +78,15 @@ def test_the_next_backup_goes_to_the_other_store_and_the_check_says_so(lab: Runn
     assert check.returncode == 0, check.stdout
 
 
-def test_wal_waits_for_a_store_and_then_goes_on_without_it(lab: RunningLab) -> None:
+def test_wal_queues_for_a_down_store_then_skips_it(lab: RunningLab) -> None:
     host = leader(lab)
     count_ready = "ls /var/lib/postgresql/17/holdfast/pg_wal/archive_status | grep -c ready || true"
 
     def last_archived() -> str:
         return str(report(lab)[OTHER]["archive"][0]["max"])
 
-    with store_down(lab), hold(lab, host, 3 << 24):
-        first = switch(lab, host)
+    with store_down(lab), wal_queue_limit(lab, host, 3 << 24):
+        first = switch_wal(lab, host)
         eventually(
             lambda: last_archived() >= first,
             120,
@@ -94,7 +94,7 @@ def test_wal_waits_for_a_store_and_then_goes_on_without_it(lab: RunningLab) -> N
         )
         assert int(lab.run(host, count_ready)) >= 1
         assert lab.run(host, f"cat {STATE}/missed.json 2>/dev/null || true").strip() in ("", "{}")
-        last = [switch(lab, host) for _ in range(4)][-1]
+        last = [switch_wal(lab, host) for _ in range(4)][-1]
         eventually(lambda: int(lab.run(host, count_ready)) == 0, 240, "the WAL queue is empty")
         assert last_archived() >= last
         assert list(json.loads(lab.run(host, f"cat {STATE}/missed.json"))) == [DOWN]
@@ -109,7 +109,7 @@ def test_wal_waits_for_a_store_and_then_goes_on_without_it(lab: RunningLab) -> N
     assert check.returncode == 0, check.stdout
 
 
-def test_an_account_that_is_full_is_refused_and_the_check_says_so(lab: RunningLab) -> None:
+def test_full_account_rejects_writes_and_verify_reports_it(lab: RunningLab) -> None:
     data = f"/srv/holdfast/backup/{USER}/data"
     as_postgres(lab, "data-a1", "head -c 20000000 /dev/urandom > /tmp/20MB")
     free = int(lab.run(DOWN, f"df --output=avail -B1 {data} | tail -1"))
@@ -125,7 +125,7 @@ def test_an_account_that_is_full_is_refused_and_the_check_says_so(lab: RunningLa
     as_postgres(lab, "data-a1", "rm /tmp/20MB")
 
 
-def test_a_backup_leaves_most_of_the_throughput(lab: RunningLab) -> None:
+def test_throughput_during_backups(lab: RunningLab) -> None:
     """Print the throughput without asserting on it, because timings on a shared machine do not carry over to others."""
     host = leader(lab)
     as_postgres(lab, host, "createdb bench && " + PGBENCH + " -q -i -s 20 bench", check=False)
@@ -139,7 +139,7 @@ def test_a_backup_leaves_most_of_the_throughput(lab: RunningLab) -> None:
             rates[backing_up].append(float(re.search(r"tps = ([\d.]+)", output)[1]))
             if backing_up:
                 lab.run(host, "systemctl stop holdfast-test-copies")
-                eventually(lambda: not copying(lab, host), 120, "the backup has finished")
+                eventually(lambda: not is_backup_running(lab, host), 120, "the backup has finished")
         without, during = (sorted(rates[backing_up])[1] for backing_up in (False, True))
         print(f"\ntransactions/s: {rates[False]} without, {rates[True]} during backups; median {during / without:.0%}")
         assert during > 0

@@ -11,14 +11,14 @@ import pytest
 
 from tests.chaos.services.postgresql import PostgreSQL
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 SITE, VERIFY, BACKUP, DRILL = (ROOT / f"playbooks/{name}.yml" for name in ("site", "verify", "backup", "drill"))
 LOCALE = "de_DE.UTF-8"
 
 
-def says(lab: RunningLab, *words: str) -> None:
+def assert_verify_reports(lab: RunningLab, *words: str) -> None:
     """Assert that verify fails and reports all the given strings in one run."""
     result = lab.play(VERIFY, "--tags", "postgresql")
     assert result.returncode != 0
@@ -27,16 +27,16 @@ def says(lab: RunningLab, *words: str) -> None:
 
 
 @pytest.mark.full
-def test_what_only_one_member_has(lab: RunningLab) -> None:
+def test_missing_locale_and_extension_library_are_reported(lab: RunningLab) -> None:
     service = PostgreSQL(lab)
     first = service.leader()
     one, other = sorted(host for host in service.members if host != first)
     # Container images do not include the locale sources.
     lab.run(first, f"apt-get -qy install locales >/dev/null; localedef -i de_DE -f UTF-8 {LOCALE}", timeout=300)
     lab.run(first, f"patronictl -c /etc/patroni/config.yml restart lab {first} --force")
-    eventually(lambda: not service.trouble(), 60, "the members are healthy again")
+    eventually(lambda: not service.sync_problem(), 60, "the members are healthy again")
     more = {"more": {"locale": LOCALE, "extensions": ["pg_trgm"]}}
-    variables = {"postgresql_databases": lab.evaluated("hostvars[groups['postgresql'][0]].postgresql_databases") | more}
+    variables = {"postgresql_databases": lab.evaluate("hostvars[groups['postgresql'][0]].postgresql_databases") | more}
     library = "/usr/lib/postgresql/17/lib/pg_trgm.so"
     try:
         refused = lab.play(SITE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
@@ -47,7 +47,9 @@ def test_what_only_one_member_has(lab: RunningLab) -> None:
 
         service.sql(first, f"CREATE DATABASE shop TEMPLATE template0 LOCALE '{LOCALE}'")
         lab.run(other, f"mv {library} {library}.away")
-        says(lab, "database shop can't be opened on this host's server", 'could not access file "$libdir/pg_trgm"')
+        assert_verify_reports(
+            lab, "database shop can't be opened on this host's server", 'could not access file "$libdir/pg_trgm"'
+        )
     finally:
         lab.run(other, f"mv {library}.away {library}", check=False)
         service.sql(first, "DROP DATABASE IF EXISTS shop WITH (FORCE)")
@@ -56,17 +58,17 @@ def test_what_only_one_member_has(lab: RunningLab) -> None:
 
 
 @pytest.mark.full
-def test_packages_reach_all_members_and_a_drill(lab: RunningLab) -> None:
+def test_extra_packages_are_installed_on_members_and_drill_host(lab: RunningLab) -> None:
     """Running servers pick up a new locale without a restart."""
     service = PostgreSQL(lab)
     packages = ["locales-all", "postgresql-17-pgvector"]
     more = {"german": {"locale": LOCALE, "extensions": ["vector"]}}
-    databases = lab.evaluated("hostvars[groups['postgresql'][0]].postgresql_databases") | more
+    databases = lab.evaluate("hostvars[groups['postgresql'][0]].postgresql_databases") | more
     variables = json.dumps({"postgresql_packages": packages, "postgresql_databases": databases})
     start_times = [service.sql(host, "SELECT pg_postmaster_start_time()") for host in service.members]
     try:
         for playbook in (SITE, VERIFY, BACKUP, DRILL):
-            good(lab.play(playbook, "--tags", "postgresql", "--extra-vars", variables))
+            assert_succeeded(lab.play(playbook, "--tags", "postgresql", "--extra-vars", variables))
         for host in service.members:
             query = "SELECT 'ä' < 'b', '[3,4]'::vector <-> '[0,0]'"
             assert lab.run(host, "cd / && runuser -u postgres -- psql -XAtq -d german", query) == "t|5\n"

@@ -37,13 +37,13 @@ def drill(lab: RunningLab, **variables: object) -> subprocess.CompletedProcess[s
     return lab.play(DRILL, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
 
 
-def said(run: subprocess.CompletedProcess[str]) -> str:
+def failure_output(run: subprocess.CompletedProcess[str]) -> str:
     """Assert that a run failed, and return its output on one line."""
     assert run.returncode != 0, run.stdout
     return " ".join(run.stdout.split())
 
 
-def left(lab: RunningLab) -> str:
+def leftovers(lab: RunningLab) -> str:
     """List the files and units that a drill left on the spare host."""
     paths = "/var/lib/postgresql/17/drill /etc/pgbackrest/pgbackrest.conf /etc/pgbackrest/id_ed25519"
     units = "systemctl list-units --all --no-legend 'holdfast-postgresql-drill*'"
@@ -51,7 +51,7 @@ def left(lab: RunningLab) -> str:
     return lab.run(SPARE, f"ls -d {paths} 2>/dev/null; {units}; {passphrase}", check=False)
 
 
-def segment(lab: RunningLab) -> str:
+def archive_segment(lab: RunningLab) -> str:
     """Write a WAL record, switch the segment, wait until all stores have it, and return its name."""
     host = leader(lab)
     sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
@@ -64,7 +64,7 @@ def segment(lab: RunningLab) -> str:
 
 
 @contextmanager
-def away(lab: RunningLab, pattern: str) -> Iterator[None]:
+def file_removed(lab: RunningLab, pattern: str) -> Iterator[None]:
     """Temporarily remove a file from every repository."""
     for store in STORES:
         lab.run(
@@ -78,15 +78,15 @@ def away(lab: RunningLab, pattern: str) -> Iterator[None]:
             lab.run(store, "mv /var/tmp/$(basename $(cat /var/tmp/from)) $(cat /var/tmp/from)")
 
 
-def test_a_sound_backup_passes_and_nothing_stays(lab: RunningLab) -> None:
+def test_intact_backup_passes_and_leaves_nothing_behind(lab: RunningLab) -> None:
     result = drill(lab)
     assert result.returncode == 0, result.stdout + result.stderr
     assert re.search(r"restore [\d.]+ s \| verify [\d.]+ s .* indexes are sound", " ".join(result.stdout.split()))
-    assert left(lab) == ""
+    assert leftovers(lab) == ""
 
 
 @pytest.mark.full
-def test_a_database_of_a_gigabyte_with_what_has_to_be_true_in_it(lab: RunningLab) -> None:
+def test_one_gigabyte_database_with_invariant_queries(lab: RunningLab) -> None:
     """Print the timings without asserting on them, because they are unreliable on a shared machine."""
     host = leader(lab)
     fill = f"cd / && createdb bench && {PGBENCH} -q -i -s 70 bench"
@@ -94,7 +94,7 @@ def test_a_database_of_a_gigabyte_with_what_has_to_be_true_in_it(lab: RunningLab
     try:
         assert lab.play(BACKUP, "--tags", "postgresql").returncode == 0
         as_postgres(lab, host, f"{PGBENCH} -n -c 4 -T 5 bench")  # WAL after the backup
-        segment(lab)
+        archive_segment(lab)
         start = time.monotonic()
         result = lab.make(
             "drill", "SERVICE=postgresql", f"ARGS=-e '{json.dumps({'postgresql_drill_queries': INVARIANTS})}'"
@@ -104,7 +104,7 @@ def test_a_database_of_a_gigabyte_with_what_has_to_be_true_in_it(lab: RunningLab
         evidence = lab.make("evidence", "LAST=2").stdout
         assert "drill" in evidence
         assert "provision_seconds" in evidence
-        assert left(lab) == ""
+        assert leftovers(lab) == ""
         line = next(line for line in result.stdout.splitlines() if "provision " in line)
         print(f"\n{elapsed:.0f} s end to end: {line.strip()}")
     finally:
@@ -112,16 +112,16 @@ def test_a_database_of_a_gigabyte_with_what_has_to_be_true_in_it(lab: RunningLab
 
 
 @pytest.mark.full
-def test_a_wrong_key_is_named(lab: RunningLab) -> None:
-    reason = said(drill(lab, postgresql_backup_passphrase="not the passphrase of the repositories"))
+def test_wrong_passphrase_is_reported(lab: RunningLab) -> None:
+    reason = failure_output(drill(lab, postgresql_backup_passphrase="not the passphrase of the repositories"))
     assert "no repository can be read" in reason
-    assert left(lab) == ""
+    assert leftovers(lab) == ""
 
 
 @pytest.mark.full
-def test_an_answer_that_is_not_as_expected_is_named(lab: RunningLab) -> None:
+def test_unexpected_query_result_is_reported(lab: RunningLab) -> None:
     query = {"database": "app", "query": "SELECT 41", "expect": "42"}
-    assert "SELECT 41: is 41, not 42" in said(drill(lab, postgresql_drill_queries=[query]))
+    assert "SELECT 41: is 41, not 42" in failure_output(drill(lab, postgresql_drill_queries=[query]))
 
 
 @pytest.fixture(scope="module")
@@ -134,14 +134,14 @@ def copy(lab: RunningLab) -> str:
 
 @pytest.mark.full
 @pytest.mark.usefixtures("copy")
-def test_flipped_bytes_are_found(lab: RunningLab) -> None:
+def test_corrupt_backup_file_is_detected(lab: RunningLab) -> None:
     newest = f"$(ls -d {REPOSITORY}/backup/lab/*F | tail -n 1)"
     bundle = f"$(find {newest} -type f -path '*/bundle/*' -size +64k | head -n 1)"
     try:
         for store in STORES:
             flip = "dd if=/dev/urandom of=$file bs=1 count=64 seek=40000 conv=notrunc status=none"
             lab.run(store, f"file={bundle}; cp -p $file /var/tmp/good && echo $file > /var/tmp/from && {flip}")
-        reason = said(drill(lab))
+        reason = failure_output(drill(lab))
         assert "can't restore" in reason
         assert re.search(r"(Checksum|Format|Crypto)Error", reason), reason
     finally:
@@ -151,16 +151,16 @@ def test_flipped_bytes_are_found(lab: RunningLab) -> None:
 
 @pytest.mark.full
 @pytest.mark.usefixtures("copy")
-def test_a_segment_that_is_missing_is_named(lab: RunningLab) -> None:
-    first, lost, newest = (segment(lab) for _ in range(3))
-    with away(lab, f"{lost}-*"):
-        reason = said(drill(lab))
+def test_missing_wal_segment_is_reported(lab: RunningLab) -> None:
+    first, lost, newest = (archive_segment(lab) for _ in range(3))
+    with file_removed(lab, f"{lost}-*"):
+        reason = failure_output(drill(lab))
     assert f"recovery ended in WAL segment {first}" in reason
     assert f"go on until {newest}" in reason
 
 
 @pytest.mark.full
-def test_a_backup_whose_own_wal_is_missing_is_worth_nothing(lab: RunningLab, copy: str) -> None:
-    with away(lab, f"{copy}-*"):
-        reason = said(drill(lab))
+def test_backup_without_its_own_wal_is_unusable(lab: RunningLab, copy: str) -> None:
+    with file_removed(lab, f"{copy}-*"):
+        reason = failure_output(drill(lab))
     assert "can't be made consistent" in reason

@@ -20,7 +20,7 @@ from tests.chaos.judge import acknowledged
 from tests.chaos.ledger import Ledger, writing
 from tests.chaos.services.postgresql import PostgreSQL
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 SITE, VERIFY = ROOT / "playbooks/site.yml", ROOT / "playbooks/verify.yml"
@@ -58,11 +58,11 @@ def etcd(lab: RunningLab) -> Etcd:
     return post
 
 
-def text(value: str) -> str:
+def encode_base64(value: str) -> str:
     return base64.b64encode(value.encode()).decode()
 
 
-def healthy(lab: RunningLab) -> None:
+def wait_until_healthy(lab: RunningLab) -> None:
     """Wait until the site passes verification."""
 
     def verified() -> bool:
@@ -77,7 +77,7 @@ def leader(lab: RunningLab) -> str:
     return PostgreSQL(lab).leader()
 
 
-def starts(lab: RunningLab) -> dict[str, str]:
+def start_times(lab: RunningLab) -> dict[str, str]:
     """Return the start times of etcd, Patroni and PostgreSQL on each member."""
     command = (
         "systemctl show -P MainPID -P ExecMainStartTimestampMonotonic etcd patroni; "
@@ -87,30 +87,30 @@ def starts(lab: RunningLab) -> dict[str, str]:
 
 
 @contextmanager
-def put_right(lab: RunningLab) -> Iterator[None]:
+def converge_afterwards(lab: RunningLab) -> Iterator[None]:
     """Converge the site on exit, which reverts what a refused run wrote and completes any pending work."""
     try:
         yield
     finally:
         result = lab.play(SITE, "--tags", "etcd,postgresql")
         assert result.returncode == 0, result.stdout[-3000:]
-        healthy(lab)
+        wait_until_healthy(lab)
 
 
-def refused(lab: RunningLab, what: str, reason: str, *limit: str) -> None:
+def assert_refused(lab: RunningLab, what: str, reason: str, *limit: str) -> None:
     """Apply a change that needs restarts, and assert that it is refused for `reason` and restarts none of `limit`."""
     variables = {"postgresql": {"postgresql_max_connections": 210}, "etcd": {"etcd_snapshot_count": 10002}}[what]
-    before = starts(lab)
+    before = start_times(lab)
     hosts = limit or MEMBERS
     result = lab.play(SITE, "--tags", what, "--limit", ",".join(hosts), "--extra-vars", json.dumps(variables))
     assert result.returncode != 0, result.stdout[-3000:]
     assert re.search(reason, result.stdout), result.stdout[-3000:]
     assert "may not stop now" in result.stdout
-    after = starts(lab)
+    after = start_times(lab)
     assert {host: after[host] for host in hosts} == {host: before[host] for host in hosts}
 
 
-def foreseen(lab: RunningLab, what: str, reason: str) -> None:
+def assert_check_mode_warns(lab: RunningLab, what: str, reason: str) -> None:
     """Assert that check mode succeeds and warns of the refusal that a real run would get."""
     variables = {"postgresql": {"postgresql_max_connections": 210}, "etcd": {"etcd_snapshot_count": 10002}}[what]
     result = lab.play(SITE, "--check", "--tags", what, "--extra-vars", json.dumps(variables))
@@ -121,7 +121,7 @@ def foreseen(lab: RunningLab, what: str, reason: str) -> None:
 
 
 @pytest.mark.full
-def test_a_replica_is_behind_the_limit(lab: RunningLab) -> None:
+def test_refuses_when_replica_lag_exceeds_limit(lab: RunningLab) -> None:
     """One replica receives WAL but does not replay it, as if its disk hung. The other is in sync.
 
     Pausing the replay is not enough, because Patroni would resume it.
@@ -130,36 +130,36 @@ def test_a_replica_is_behind_the_limit(lab: RunningLab) -> None:
     first = service.leader()
     *_, lagging = sorted(host for host in MEMBERS if host != first)
     reason = rf"{lagging} lags by \d+ bytes, and 16777216 is the limit"
-    with put_right(lab):
+    with converge_afterwards(lab):
         lab.run(lagging, "pkill -STOP -f '[s]tartup recovering'")
         try:
             bulk = "SELECT number, repeat('x', 900) AS filler FROM generate_series(1, 30000) AS number"
             service.sql(first, f"CREATE TABLE guard_bulk AS {bulk}")
-            foreseen(lab, "postgresql", reason)
-            refused(lab, "postgresql", reason)
+            assert_check_mode_warns(lab, "postgresql", reason)
+            assert_refused(lab, "postgresql", reason)
         finally:
             lab.run(lagging, "pkill -CONT -f '[s]tartup recovering'")
             service.sql(first, "DROP TABLE IF EXISTS guard_bulk")
 
 
 @pytest.mark.contract
-def test_another_member_of_postgresql_is_down(lab: RunningLab) -> None:
+def test_refuses_when_another_postgresql_member_is_down(lab: RunningLab) -> None:
     dead = next(host for host in MEMBERS if host != leader(lab))
-    with put_right(lab):
+    with converge_afterwards(lab):
         lab.run(dead, "systemctl stop patroni", timeout=120)
-        refused(lab, "postgresql", f"{dead} is down", *(host for host in MEMBERS if host != dead))
+        assert_refused(lab, "postgresql", f"{dead} is down", *(host for host in MEMBERS if host != dead))
 
 
 @pytest.mark.contract
-def test_the_removal_of_a_host_can_be_tried_first(lab: RunningLab) -> None:
+def test_host_removal_supports_check_mode(lab: RunningLab) -> None:
     """In check mode, each service on the host reports whether its cluster can tolerate the removal."""
-    good(lab.make("remove", "HOST=data-b1", "ARGS=--check"))
+    assert_succeeded(lab.make("remove", "HOST=data-b1", "ARGS=--check"))
 
 
 @pytest.mark.full
-def test_no_synchronous_standby(lab: RunningLab) -> None:
+def test_refuses_without_synchronous_standby(lab: RunningLab) -> None:
     first = leader(lab)
-    with put_right(lab):
+    with converge_afterwards(lab):
         for host in MEMBERS:
             if host != first:
                 lab.run(
@@ -169,29 +169,29 @@ def test_no_synchronous_standby(lab: RunningLab) -> None:
         while any(item["role"].endswith("standby") for item in PostgreSQL(lab).cluster().values()):
             assert time.monotonic() < deadline
             time.sleep(1)
-        refused(lab, "postgresql", "there is no synchronous standby", first)
+        assert_refused(lab, "postgresql", "there is no synchronous standby", first)
 
 
 @pytest.mark.contract
 @pytest.mark.long
 @pytest.mark.full
-def test_another_controller_is_at_work_on_postgresql(lab: RunningLab, etcd: Etcd) -> None:
-    with put_right(lab), held(etcd, "/holdfast/postgresql/guard/lab/lock"):
-        refused(lab, "postgresql", "alice@laptop, process 7 holds the lock for data-x9")
+def test_refuses_when_another_controller_holds_postgresql_lock(lab: RunningLab, etcd: Etcd) -> None:
+    with converge_afterwards(lab), lock_held(etcd, "/holdfast/postgresql/guard/lab/lock"):
+        assert_refused(lab, "postgresql", "alice@laptop, process 7 holds the lock for data-x9")
 
 
 @pytest.mark.full
-def test_another_controller_is_at_work_on_etcd(lab: RunningLab, etcd: Etcd) -> None:
-    with put_right(lab), held(etcd, "/holdfast/etcd/guard/lock"):
-        refused(lab, "etcd", "alice@laptop, process 7 holds the lock for data-x9")
+def test_refuses_when_another_controller_holds_etcd_lock(lab: RunningLab, etcd: Etcd) -> None:
+    with converge_afterwards(lab), lock_held(etcd, "/holdfast/etcd/guard/lock"):
+        assert_refused(lab, "etcd", "alice@laptop, process 7 holds the lock for data-x9")
 
 
 @contextmanager
-def held(etcd: Etcd, key: str) -> Iterator[None]:
+def lock_held(etcd: Etcd, key: str) -> Iterator[None]:
     """Hold a lock as another controller would, with a lease that stays alive."""
     lease = etcd("lease/grant", {"TTL": 600})["ID"]
     holder = {"controller": "alice@laptop, process 7", "host": "data-x9", "pid": 7, "since": "2026-01-01T00:00:00Z"}
-    etcd("kv/put", {"key": text(key), "value": text(json.dumps(holder)), "lease": lease})
+    etcd("kv/put", {"key": encode_base64(key), "value": encode_base64(json.dumps(holder)), "lease": lease})
     try:
         yield
     finally:
@@ -201,20 +201,20 @@ def held(etcd: Etcd, key: str) -> Iterator[None]:
 @pytest.mark.contract
 @pytest.mark.long
 @pytest.mark.full
-def test_another_member_of_etcd_is_down(lab: RunningLab) -> None:
-    with put_right(lab):
+def test_refuses_when_another_etcd_member_is_down(lab: RunningLab) -> None:
+    with converge_afterwards(lab):
         lab.run("data-c1", "systemctl stop etcd")
-        foreseen(lab, "etcd", "data-c1 is down.*1 healthy of 3 voters would be left")
-        refused(lab, "etcd", "data-c1 is down.*1 healthy of 3 voters would be left", "data-a1", "data-b1")
+        assert_check_mode_warns(lab, "etcd", "data-c1 is down.*1 healthy of 3 voters would be left")
+        assert_refused(lab, "etcd", "data-c1 is down.*1 healthy of 3 voters would be left", "data-a1", "data-b1")
 
 
 @pytest.mark.full
-def test_an_etcd_learner(lab: RunningLab, etcd: Etcd) -> None:
-    with put_right(lab):
+def test_refuses_with_etcd_learner(lab: RunningLab, etcd: Etcd) -> None:
+    with converge_afterwards(lab):
         url = f"https://{lab.address('spare-b1')}:2380"
         added = etcd("cluster/member/add", {"peerURLs": [url], "isLearner": True})
         try:
-            refused(lab, "etcd", "is a learner, and not a voter yet")
+            assert_refused(lab, "etcd", "is a learner, and not a voter yet")
         finally:
             member = added["member"]
             assert isinstance(member, dict)
@@ -222,14 +222,14 @@ def test_an_etcd_learner(lab: RunningLab, etcd: Etcd) -> None:
 
 
 @pytest.mark.full
-def test_an_etcd_alarm(lab: RunningLab, etcd: Etcd) -> None:
+def test_refuses_with_etcd_alarm(lab: RunningLab, etcd: Etcd) -> None:
     members = etcd("cluster/member/list", {})["members"]
     assert isinstance(members, list)
     alarm = {"alarm": "NOSPACE", "memberID": members[0]["ID"]}
-    with put_right(lab):
+    with converge_afterwards(lab):
         etcd("maintenance/alarm", {"action": "ACTIVATE", **alarm})
         try:
-            refused(lab, "etcd", "alarm NOSPACE on member")
+            assert_refused(lab, "etcd", "alarm NOSPACE on member")
         finally:
             etcd("maintenance/alarm", {"action": "DEACTIVATE", **alarm})
 
@@ -254,7 +254,7 @@ def outages(lab: RunningLab, since: float) -> list[tuple[float, float, str]]:
     ("connections", "leader_first"),
     [pytest.param(230, False, id="raise"), pytest.param(200, True, id="lower", marks=pytest.mark.full)],
 )
-def test_restarts_go_one_by_one_in_the_right_order_and_lose_no_commit(
+def test_rolling_restart_is_ordered_and_loses_no_commits(
     lab: RunningLab, connections: int, leader_first: bool, capsys: pytest.CaptureFixture[str]
 ) -> None:
     service = PostgreSQL(lab)

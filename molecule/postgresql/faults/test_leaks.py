@@ -18,13 +18,13 @@ from tests.integration.conftest import ROOT, RunningLab
 
 SECRET = "postgresql/app_rw"
 ROTATE = ("rotate", "-e", f"rotate_secret={SECRET}")
-LOUD = ("-vvv", "--diff")
+VERBOSE = ("-vvv", "--diff")
 
 
-def searched(lab: RunningLab, runs: Iterable[tuple[str, ...]], *, everything: bool) -> list[str]:
+def find_leaks(lab: RunningLab, runs: Iterable[tuple[str, ...]], *, everything: bool) -> list[str]:
     """Run the playbooks, and search processes, output, logs and files for any old or new version of any secret."""
     secrets = leaks.values(lab)
-    with leaks.private() as directory:
+    with leaks.private_directory() as directory:
         settings = {
             "ANSIBLE_LOG_PATH": str(directory / "controller.log"),
             "ANSIBLE_CACHE_PLUGIN": "ansible.builtin.jsonfile",
@@ -49,18 +49,18 @@ def searched(lab: RunningLab, runs: Iterable[tuple[str, ...]], *, everything: bo
     return findings
 
 
-def test_nothing_leaks_while_a_password_is_replaced(lab: RunningLab) -> None:
-    assert searched(lab, [(*ROTATE, *LOUD)], everything=False) == []
+def test_nothing_leaks_during_password_rotation(lab: RunningLab) -> None:
+    assert find_leaks(lab, [(*ROTATE, *VERBOSE)], everything=False) == []
 
 
 @pytest.mark.full
-def test_nothing_leaks_in_whole_runs(lab: RunningLab) -> None:
-    runs = [(name, *options) for name in ("site", "verify", "backup") for options in ((), LOUD)]
-    runs += [ROTATE, (*ROTATE, *LOUD)]
-    assert searched(lab, runs, everything=True) == []
+def test_nothing_leaks_in_full_runs(lab: RunningLab) -> None:
+    runs = [(name, *options) for name in ("site", "verify", "backup") for options in ((), VERBOSE)]
+    runs += [ROTATE, (*ROTATE, *VERBOSE)]
+    assert find_leaks(lab, runs, everything=True) == []
 
 
-def test_the_search_finds_what_is_there(lab: RunningLab, tmp_path: Path) -> None:
+def test_search_finds_planted_leaks(lab: RunningLab, tmp_path: Path) -> None:
     """Plant a value in a command line, an environment, the journal, a log and a readable file, plain and in base64."""
     value = "Planted0ValueOfNoSecret0123456789"
     needles = leaks.needles({"planted/value": [value]})

@@ -12,20 +12,20 @@ import sys
 import pytest
 
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 SITE, VERIFY = ROOT / "playbooks/site.yml", ROOT / "playbooks/verify.yml"
 HOST = "data-b1"
 
 
 @pytest.mark.full
-def test_check_mode_tells_how_a_new_host_joins(lab: RunningLab) -> None:
+def test_check_mode_predicts_how_a_new_host_joins(lab: RunningLab) -> None:
     renew = [sys.executable, "-m", "tests.lab", "renew", HOST]
     subprocess.run(renew, cwd=ROOT, env=lab.environment(), check=True)
     for limit in ([], ["--limit", HOST]):
-        output = good(lab.play(SITE, "--check", "--diff", *limit))
+        output = assert_succeeded(lab.play(SITE, "--check", "--diff", *limit))
         assert re.search(f"changed +{HOST} +Join the live cluster", output), output[-5000:]
         assert len(re.findall(f"changed +{HOST} +Run the member", output)) == 3, output[-5000:]
         assert not re.search("changed .* Form the cluster", output), output[-5000:]
-    good(lab.play(SITE))
-    good(lab.play(VERIFY))
+    assert_succeeded(lab.play(SITE))
+    assert_succeeded(lab.play(VERIFY))

@@ -18,7 +18,7 @@ PATRONI = "patronictl -c /etc/patroni/config.yml"
 
 
 @pytest.mark.full
-def test_the_first_client_after_an_outage_is_let_in(lab: RunningLab, psql: Psql) -> None:
+def test_first_client_after_an_outage_can_connect(lab: RunningLab, psql: Psql) -> None:
     service = PostgreSQL(lab)
     first = service.leader()
     host = next(name for name in service.members if name != first)
@@ -36,5 +36,5 @@ def test_the_first_client_after_an_outage_is_let_in(lab: RunningLab, psql: Psql)
         time.sleep(32)  # until the queued client times out (query_wait_timeout), because it would trigger a retry
     finally:
         lab.run(first, f"{PATRONI} resume --wait")
-    eventually(lambda: not service.trouble(), 120, "the member is healthy again")
+    eventually(lambda: not service.sync_problem(), 120, "the member is healthy again")
     assert query() == "in"

@@ -32,7 +32,7 @@ except psycopg2.Error:
 """
 
 
-def test_a_held_connection_ends_with_its_leader(lab: RunningLab) -> None:
+def test_connection_opened_before_reload_closes_on_switchover(lab: RunningLab) -> None:
     service = PostgreSQL(lab)
     first = service.leader()
     lab.run(CLIENT_HOST, f"apt-get -qy install python3-psycopg2 >/dev/null; rm -f {FILE}", timeout=300)
@@ -43,4 +43,4 @@ def test_a_held_connection_ends_with_its_leader(lab: RunningLab) -> None:
         lab.run(host, "systemctl reload haproxy")
     lab.run(first, f"patronictl -c /etc/patroni/config.yml switchover --leader {first} --force", timeout=120)
     eventually(lambda: "closed" in lab.run(CLIENT_HOST, f"cat {FILE}"), 60, "the client is disconnected")
-    eventually(lambda: not service.trouble(), 60, "the members are in sync")
+    eventually(lambda: not service.sync_problem(), 60, "the members are in sync")

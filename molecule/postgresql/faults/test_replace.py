@@ -19,13 +19,13 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
+from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 from tests.integration.postgresql_client import Cluster, Psql
 
 pytestmark = pytest.mark.full
 
 REMOVE, SITE, VERIFY = (ROOT / f"playbooks/{name}.yml" for name in ("remove", "site", "verify"))
-GONE, NEW = "data-b1", "spare-b1"
+OLD, NEW = "data-b1", "spare-b1"
 DATA = "/var/lib/etcd/holdfast /var/lib/postgresql/17/holdfast"
 
 
@@ -33,7 +33,7 @@ def run(lab: RunningLab, inventory: Path, playbook: Path, *options: str) -> subp
     """Run a playbook with an inventory other than the lab's."""
     start = time.monotonic()
     result = subprocess.run(
-        [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, *options],
+        [BIN_DIRECTORY / "ansible-playbook", "-i", inventory, playbook, *options],
         cwd=ROOT,
         env=lab.environment(),
         stdin=subprocess.DEVNULL,
@@ -78,7 +78,7 @@ def voters(lab: RunningLab) -> set[str]:
     return {line[2] for line in lines if line[1] == "started" and line[5] == "false"}
 
 
-def changed(lab: RunningLab, inventory: Path, *data: str, b: str = "b") -> Path:
+def edited_inventory(lab: RunningLab, inventory: Path, *data: str, b: str = "b") -> Path:
     """Edit a copy of the inventory as an operator would: set the hosts of the `data` pool, and maybe rename zone b."""
     shutil.copytree(lab.inventory, inventory)
     file = inventory / "site.yml"
@@ -102,14 +102,14 @@ def changed(lab: RunningLab, inventory: Path, *data: str, b: str = "b") -> Path:
     return inventory
 
 
-def in_sync(lab: RunningLab, cluster: Cluster, *members: str) -> None:
+def assert_in_sync(lab: RunningLab, cluster: Cluster, *members: str) -> None:
     """Assert that the cluster has exactly these members, and that they are in sync."""
     actual = cluster()
     assert set(actual) == voters(lab) == set(members)
     assert {member["State"] for member in actual.values() if member["Role"] != "Leader"} == {"streaming"}
 
 
-def kept(psql: Psql, rows: int) -> None:
+def assert_rows_kept(psql: Psql, rows: int) -> None:
     """Assert that all rows are present and that another can be written."""
     assert psql("SELECT count(*) FROM app.kept").stdout.strip() == str(rows)
     assert psql(f"INSERT INTO app.kept VALUES ({rows + 1})").returncode == 0
@@ -118,23 +118,23 @@ def kept(psql: Psql, rows: int) -> None:
 @pytest.fixture(scope="module")
 def replaced(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """An inventory in which the spare replaces data-b1 in the same zone and is listed first."""
-    return changed(lab, tmp_path_factory.mktemp("inventories") / "replaced", NEW, "data-c1", "data-a1")
+    return edited_inventory(lab, tmp_path_factory.mktemp("inventories") / "replaced", NEW, "data-c1", "data-a1")
 
 
 @pytest.fixture(scope="module")
 def moved(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """An inventory in which zone d replaces zone b and contains data-b1."""
-    return changed(lab, tmp_path_factory.mktemp("inventories") / "moved", "data-a1", "data-c1", GONE, b="d")
+    return edited_inventory(lab, tmp_path_factory.mktemp("inventories") / "moved", "data-a1", "data-c1", OLD, b="d")
 
 
 @pytest.fixture(scope="module")
 def dead(lab: RunningLab) -> Iterator[str]:
-    lab.stop(GONE)
-    yield GONE
-    lab.start(GONE)  # harmless if it is already running
+    lab.stop(OLD)
+    yield OLD
+    lab.start(OLD)  # harmless if it is already running
 
 
-def test_no_member_leaves_while_another_one_is_down(lab: RunningLab, cluster: Cluster) -> None:
+def test_removal_is_refused_while_another_member_is_down(lab: RunningLab, cluster: Cluster) -> None:
     lab.ssh("data-c1", "sudo systemctl stop patroni")
     try:
         result = lab.play(REMOVE, "--tags", "postgresql", "--extra-vars", "remove_host=data-a1")
@@ -147,7 +147,7 @@ def test_no_member_leaves_while_another_one_is_down(lab: RunningLab, cluster: Cl
         lab.ssh("data-c1", "sudo systemctl start patroni")
 
 
-def test_etcd_keeps_a_member_that_the_others_need(lab: RunningLab) -> None:
+def test_etcd_refuses_removal_that_would_lose_quorum(lab: RunningLab) -> None:
     lab.ssh("data-c1", "sudo systemctl stop etcd")
     try:
         result = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b1")
@@ -158,7 +158,7 @@ def test_etcd_keeps_a_member_that_the_others_need(lab: RunningLab) -> None:
     assert "data-b1" in voters(lab)
 
 
-def test_a_name_that_nobody_knows(lab: RunningLab) -> None:
+def test_removal_of_unknown_host_fails(lab: RunningLab) -> None:
     result = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b2")
     assert result.returncode != 0
     assert "etcd_remove_member is data-b2, which neither the inventory nor the cluster knows" in result.stdout
@@ -175,21 +175,21 @@ def test_a_dead_host_is_removed(lab: RunningLab, dead: str, cluster: Cluster, ps
     remove(lab, lab.inventory, dead)
 
 
-def test_an_empty_host_takes_its_place(
+def test_empty_host_replaces_the_dead_one(
     lab: RunningLab, replaced: Path, dead: str, cluster: Cluster, psql: Psql
 ) -> None:
     assert dead not in cluster()
     play(lab, replaced, SITE)
-    in_sync(lab, cluster, "data-a1", "data-c1", NEW)
+    assert_in_sync(lab, cluster, "data-a1", "data-c1", NEW)
     verify(lab, replaced)
-    kept(psql, 1000)
+    assert_rows_kept(psql, 1000)
 
 
-def test_the_leader_leaves_alive_and_a_wiped_host_joins_in_another_zone(
+def test_running_leader_is_removed_and_wiped_host_joins_in_another_zone(
     lab: RunningLab, replaced: Path, moved: Path, cluster: Cluster, psql: Psql
 ) -> None:
-    lab.start(GONE)
-    lab.ssh(GONE, f"sudo systemctl stop patroni etcd; sudo rm -rf {DATA}")
+    lab.start(OLD)
+    lab.ssh(OLD, f"sudo systemctl stop patroni etcd; sudo rm -rf {DATA}")
     leader = next(name for name, member in cluster().items() if member["Role"] == "Leader")
     if leader != NEW:
         lab.ssh(
@@ -198,10 +198,10 @@ def test_the_leader_leaves_alive_and_a_wiped_host_joins_in_another_zone(
     remove(lab, replaced, NEW)
     assert set(cluster()) == voters(lab) == {"data-a1", "data-c1"}
     play(lab, moved, SITE)
-    in_sync(lab, cluster, "data-a1", "data-c1", GONE)
+    assert_in_sync(lab, cluster, "data-a1", "data-c1", OLD)
     verify(lab, moved)
-    kept(psql, 1001)
+    assert_rows_kept(psql, 1001)
     play(lab, lab.inventory, SITE)
-    in_sync(lab, cluster, "data-a1", "data-c1", GONE)
+    assert_in_sync(lab, cluster, "data-a1", "data-c1", OLD)
     verify(lab, lab.inventory)
-    kept(psql, 1002)
+    assert_rows_kept(psql, 1002)

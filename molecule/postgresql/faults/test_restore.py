@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
+from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 from tests.integration.postgresql_client import Cluster, Psql
 from tests.waiting import eventually
 
@@ -59,14 +59,14 @@ def restore(lab: RunningLab, **options: Any) -> subprocess.CompletedProcess[str]
     return lab.play(RESTORE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
 
 
-def restored(lab: RunningLab, **options: Any) -> str:
+def restore_successfully(lab: RunningLab, **options: Any) -> str:
     """Run the restore playbook, assert that it succeeds, and return its output."""
     result = restore(lab, **options)
     assert result.returncode == 0, result.stdout + result.stderr
     return result.stdout
 
 
-def whole(cluster: Cluster) -> dict[str, dict[str, Any]]:
+def wait_until_healthy(cluster: Cluster) -> dict[str, dict[str, Any]]:
     """Wait until all replicas are streaming and at least one is synchronous."""
 
     def members() -> dict[str, dict[str, Any]]:
@@ -112,7 +112,7 @@ def ledger(lab: RunningLab) -> Ledger:
         ({"time": "2020-01-01 00:00:00+00:00"}, "no backup ends before"),
     ],
 )
-def test_a_time_that_can_not_be_reached_is_refused_before_anything_changes(
+def test_unreachable_target_time_is_rejected_without_changes(
     lab: RunningLab, cluster: Cluster, options: dict[str, str], reason: str
 ) -> None:
     before = cluster()
@@ -125,7 +125,7 @@ def test_a_time_that_can_not_be_reached_is_refused_before_anything_changes(
 
 
 @pytest.mark.smoke
-def test_a_time_is_reached_within_a_second_and_all_is_as_declared_again(
+def test_restore_to_time_is_accurate_to_a_second_and_converges(
     lab: RunningLab, cluster: Cluster, psql: Psql, ledger: Ledger, tmp_path: Path
 ) -> None:
     ids = sorted(ledger.times)
@@ -136,7 +136,7 @@ def test_a_time_is_reached_within_a_second_and_all_is_as_declared_again(
     result = lab.make("restore", "SERVICE=postgresql", f"TO={target_time}")
     assert result.returncode == 0, result.stdout + result.stderr
     elapsed = time.monotonic() - started
-    members = whole(cluster)
+    members = wait_until_healthy(cluster)
 
     present = {int(line) for line in sql(lab, leader(members), "SELECT id FROM app.kept").split()}
     assert present == {number for number in ids if ledger.times[number] <= middle}
@@ -156,7 +156,7 @@ def test_a_time_is_reached_within_a_second_and_all_is_as_declared_again(
 def start(lab: RunningLab, **options: Any) -> subprocess.Popen[str]:
     """Start the restore playbook in the background."""
     return subprocess.Popen(
-        [PROGRAMS / "ansible-playbook", "-i", lab.inventory, RESTORE, *asking(**options)],
+        [BIN_DIRECTORY / "ansible-playbook", "-i", lab.inventory, RESTORE, *restore_arguments(**options)],
         cwd=ROOT,
         env=lab.environment(),
         stdin=subprocess.DEVNULL,
@@ -166,7 +166,7 @@ def start(lab: RunningLab, **options: Any) -> subprocess.Popen[str]:
     )
 
 
-def asking(**options: Any) -> list[str]:
+def restore_arguments(**options: Any) -> list[str]:
     """Build the command-line arguments for a restore."""
     variables = json.dumps({f"postgresql_restore_{name}": value for name, value in options.items()})
     return ["--tags", "postgresql", "--extra-vars", variables]
@@ -178,24 +178,24 @@ def phase(lab: RunningLab) -> str:
     return next((str(json.loads(record)["phase"]) for record in records if record), "")
 
 
-def moment(ledger: Ledger) -> tuple[str, set[int]]:
+def recovery_target(ledger: Ledger) -> tuple[str, set[int]]:
     """Return a target time in the ledger, and the IDs committed by then."""
     ids = sorted(ledger.times)
     middle = (ledger.times[ids[-51]] + ledger.times[ids[-50]]) / 2
     return datetime.fromtimestamp(middle, UTC).isoformat(" "), set(ids[:-50])
 
 
-def kept(lab: RunningLab, cluster: Cluster) -> set[int]:
-    return {int(line) for line in sql(lab, leader(whole(cluster)), "SELECT id FROM app.kept").split()}
+def stored_ids(lab: RunningLab, cluster: Cluster) -> set[int]:
+    return {int(line) for line in sql(lab, leader(wait_until_healthy(cluster)), "SELECT id FROM app.kept").split()}
 
 
 @pytest.mark.full
-def test_a_transaction_is_looked_at_given_up_looked_at_again_and_led_by(
+def test_restore_to_transaction_is_inspected_aborted_inspected_and_promoted(
     lab: RunningLab, cluster: Cluster, ledger: Ledger
 ) -> None:
-    before = kept(lab, cluster)
+    before = stored_ids(lab, cluster)
     inspect_options = {"xid": ledger.xid, "timeline": ledger.timeline, "inspect": True}
-    output = restored(lab, **inspect_options)
+    output = restore_successfully(lab, **inspect_options)
     host = next(name for name in MEMBERS if f"{name} stands at the target" in " ".join(output.split()))
     query = "SELECT max(id) FROM app.kept"
     assert int(sql(lab, host, query, "/run/holdfast-postgresql-restore")) == ledger.last
@@ -206,36 +206,36 @@ def test_a_transaction_is_looked_at_given_up_looked_at_again_and_led_by(
     site = lab.play(SITE, "--tags", "postgresql")
     assert "keeps patroni.service stopped and has not ended" in " ".join(site.stdout.split())
 
-    restored(lab, abandon=True)
-    assert kept(lab, cluster) == before
-    restored(lab, **inspect_options)
-    restored(lab, **{**inspect_options, "inspect": False})
-    assert max(kept(lab, cluster)) == ledger.last
+    restore_successfully(lab, abandon=True)
+    assert stored_ids(lab, cluster) == before
+    restore_successfully(lab, **inspect_options)
+    restore_successfully(lab, **{**inspect_options, "inspect": False})
+    assert max(stored_ids(lab, cluster)) == ledger.last
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("target", ["xid", "name"])
-def test_a_place_before_a_transaction_is_met_exactly(
+def test_restore_stops_exactly_before_a_transaction(
     lab: RunningLab, cluster: Cluster, ledger: Ledger, target: str
 ) -> None:
     options = {"xid": ledger.xid, "exclusive": True} if target == "xid" else {"name": POINT}
-    restored(lab, **options, timeline=ledger.timeline)
-    assert max(kept(lab, cluster)) == ledger.last - 1
+    restore_successfully(lab, **options, timeline=ledger.timeline)
+    assert max(stored_ids(lab, cluster)) == ledger.last - 1
 
 
 @pytest.mark.full
-def test_a_restore_point_that_nobody_made_is_named_and_given_up(lab: RunningLab, cluster: Cluster) -> None:
-    before = kept(lab, cluster)
+def test_unknown_restore_point_is_reported_and_restore_can_be_aborted(lab: RunningLab, cluster: Cluster) -> None:
+    before = stored_ids(lab, cluster)
     refused = restore(lab, name="nobody made it")
     assert refused.returncode != 0
     assert "is nowhere in the WAL" in refused.stdout
-    restored(lab, abandon=True)
-    assert kept(lab, cluster) == before
+    restore_successfully(lab, abandon=True)
+    assert stored_ids(lab, cluster) == before
 
 
 @pytest.mark.full
 def test_a_second_controller_is_refused(lab: RunningLab, cluster: Cluster, ledger: Ledger) -> None:
-    target_time, expected = moment(ledger)
+    target_time, expected = recovery_target(ledger)
     first = start(lab, time=target_time, timeline=ledger.timeline)
     eventually(lambda: phase(lab) != "", 120, "the restore has started")
     second = restore(lab, time=target_time, timeline=ledger.timeline)
@@ -243,26 +243,26 @@ def test_a_second_controller_is_refused(lab: RunningLab, cluster: Cluster, ledge
     assert second.returncode != 0
     assert "another controller is at work: " in second.stdout
     assert first.returncode == 0, output
-    assert kept(lab, cluster) == expected
+    assert stored_ids(lab, cluster) == expected
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("when", ["fetch", "reached"])
-def test_a_killed_restore_is_run_again(lab: RunningLab, cluster: Cluster, ledger: Ledger, when: str) -> None:
-    target_time, expected = moment(ledger)
-    arguments = asking(time=target_time, timeline=ledger.timeline)
-    lab.killed(RESTORE, *arguments, when=lambda _: phase(lab) == when)
+def test_killed_restore_resumes_on_rerun(lab: RunningLab, cluster: Cluster, ledger: Ledger, when: str) -> None:
+    target_time, expected = recovery_target(ledger)
+    arguments = restore_arguments(time=target_time, timeline=ledger.timeline)
+    lab.play_and_kill(RESTORE, *arguments, when=lambda _: phase(lab) == when)
     assert phase(lab), "the restore is still unfinished"
     again = restore(lab, time=target_time, timeline=ledger.timeline)
     while again.returncode and "another controller is at work" in again.stdout:  # the killed run's last step is running
         again = restore(lab, time=target_time, timeline=ledger.timeline)
     assert again.returncode == 0, again.stdout
-    assert kept(lab, cluster) == expected
+    assert stored_ids(lab, cluster) == expected
 
 
 @pytest.mark.full
-def test_a_cluster_that_is_lost_as_a_whole_comes_back(lab: RunningLab, cluster: Cluster) -> None:
-    before = kept(lab, cluster)
+def test_cluster_is_restored_after_total_data_loss(lab: RunningLab, cluster: Cluster) -> None:
+    before = stored_ids(lab, cluster)
     host = leader(cluster())
     sql(lab, host, "SELECT pg_logical_emit_message(true, 'test', 'a segment without a word is not ended')")
     segment = sql(lab, host, "SELECT pg_walfile_name(pg_switch_wal())")
@@ -272,6 +272,6 @@ def test_a_cluster_that_is_lost_as_a_whole_comes_back(lab: RunningLab, cluster: 
     for name in MEMBERS:
         lab.run(name, f"systemctl stop patroni && rm -rf {DATA}")
     lab.run(host, "patronictl -c /etc/patroni/config.yml remove lab", stdin="lab\nYes I am aware\n")
-    restored(lab)
-    assert kept(lab, cluster) == before
+    restore_successfully(lab)
+    assert stored_ids(lab, cluster) == before
     assert lab.play(VERIFY, "--tags", "postgresql").returncode == 0

@@ -20,7 +20,7 @@ SECRET = "postgresql/app_rw"
 
 
 @pytest.mark.full
-def test_a_rotation_with_the_secrets_on_a_server(lab: RunningLab, tmp_path: Path) -> None:
+def test_rotation_with_key_value_backend(lab: RunningLab, tmp_path: Path) -> None:
     server = FakeKV(tmp_path)
     backend = {"secrets_kv": {"url": server.url, "ca_file": str(server.ca_file)}}
     token = server.token(DATA)

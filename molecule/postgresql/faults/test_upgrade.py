@@ -44,7 +44,7 @@ def _no_leftovers(lab: RunningLab) -> Iterator[None]:
     newer_packages.withdraw(lab, MEMBERS)
 
 
-def refused(lab: RunningLab, reason: str, **variables: object) -> None:
+def assert_refused(lab: RunningLab, reason: str, **variables: object) -> None:
     """Assert that an upgrade is refused for the given reason and changes no package."""
     before = versions(lab)
     result = lab.play(UPGRADE, "--tags", "postgresql", "--extra-vars", json.dumps(variables))
@@ -53,12 +53,14 @@ def refused(lab: RunningLab, reason: str, **variables: object) -> None:
     assert versions(lab) == before
 
 
-def test_without_a_copy_to_go_back_to_nothing_changes(lab: RunningLab) -> None:
-    refused(lab, "an upgrade wants a copy to go back to: the newest copy of all stores is", postgresql_backup_every=-24)
+def test_upgrade_is_refused_without_a_backup(lab: RunningLab) -> None:
+    assert_refused(
+        lab, "an upgrade wants a copy to go back to: the newest copy of all stores is", postgresql_backup_every=-24
+    )
 
 
 def test_another_major_version_is_refused_before_anything_changes(lab: RunningLab) -> None:
-    refused(lab, "postgresql_version is 16, and the cluster runs 17", postgresql_version=16)
+    assert_refused(lab, "postgresql_version is 16, and the cluster runs 17", postgresql_version=16)
     result = lab.play(SITE, "--tags", "postgresql", "--extra-vars", "postgresql_version=16")
     assert result.returncode != 0
     output = " ".join(result.stdout.split())
@@ -68,14 +70,14 @@ def test_another_major_version_is_refused_before_anything_changes(lab: RunningLa
     assert "Set postgresql_version: 17" in output
 
 
-def test_an_open_transaction_stops_it_before_anything_changes(lab: RunningLab) -> None:
+def test_open_transaction_blocks_the_upgrade(lab: RunningLab) -> None:
     newer_packages.offer(lab, MEMBERS, PACKAGES, "1")
     sleep = "psql -d postgres -c 'BEGIN' -c 'SELECT 1' -c 'SELECT pg_sleep(60)' >/dev/null"
     lab.ssh("data-c1", f'sudo -u postgres setsid -f sh -c "{sleep}" </dev/null >/dev/null 2>&1; sleep 3')
-    refused(lab, "a transaction has been open for", postgresql_upgrade_longest_transaction=1)
+    assert_refused(lab, "a transaction has been open for", postgresql_upgrade_longest_transaction=1)
 
 
-def test_a_prepared_transaction_stops_it(lab: RunningLab) -> None:
+def test_prepared_transaction_blocks_the_upgrade(lab: RunningLab) -> None:
     service = PostgreSQL(lab)
     variables = json.dumps({"postgresql_parameters": {"max_prepared_transactions": 5}})
     result = lab.play(SITE, "--tags", "postgresql", "--extra-vars", variables)
@@ -83,14 +85,14 @@ def test_a_prepared_transaction_stops_it(lab: RunningLab) -> None:
     leader = service.leader()
     service.sql(leader, "BEGIN; CREATE TABLE forgotten (); PREPARE TRANSACTION 'forgotten'; SELECT pg_sleep(3)")
     try:
-        refused(lab, "a transaction has been open for", postgresql_upgrade_longest_transaction=1)
+        assert_refused(lab, "a transaction has been open for", postgresql_upgrade_longest_transaction=1)
     finally:
         service.sql(leader, "ROLLBACK PREPARED 'forgotten'")
         result = lab.play(SITE, "--tags", "postgresql")
     assert result.returncode == 0, result.stdout
 
 
-def test_replicas_first_the_leader_last_and_no_commit_is_lost(
+def test_rolling_upgrade_does_the_leader_last_and_loses_no_commits(
     lab: RunningLab, cluster: Cluster, capsys: pytest.CaptureFixture[str]
 ) -> None:
     service = PostgreSQL(lab)
@@ -118,9 +120,9 @@ def test_replicas_first_the_leader_last_and_no_commit_is_lost(
     assert records(lab)[-1]["figures"]["members"] == 0
 
 
-def test_a_killed_upgrade_goes_on_where_it_was(lab: RunningLab, cluster: Cluster) -> None:
+def test_killed_upgrade_resumes_on_rerun(lab: RunningLab, cluster: Cluster) -> None:
     newer_packages.offer(lab, MEMBERS, PACKAGES, "2")
-    lab.killed(
+    lab.play_and_kill(
         UPGRADE, "--tags", "postgresql",
         when=lambda _: any(version.endswith("+lab2") for version in versions(lab)["patroni"]),
     )  # fmt: skip

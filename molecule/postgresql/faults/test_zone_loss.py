@@ -22,7 +22,7 @@ from tests.chaos.services.postgresql import PostgreSQL
 from tests.integration.conftest import ROOT, RunningLab
 from tests.integration.postgresql_client import Cluster
 from tests.operating import Holdfast
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 SITE, VERIFY = ROOT / "playbooks/site.yml", ROOT / "playbooks/verify.yml"
@@ -30,11 +30,11 @@ MEMBERS = ("data-a1", "data-b1", "data-c1")
 
 
 def healthy(lab: RunningLab) -> bool:
-    good(lab.play(VERIFY))
+    assert_succeeded(lab.play(VERIFY))
     return True
 
 
-def figures(lab: RunningLab, tmp_path: Path, *options: str) -> dict[str, Any]:
+def run_site(lab: RunningLab, tmp_path: Path, *options: str) -> dict[str, Any]:
     """Run the site playbook, and return the progress callback's statistics per service."""
     file = tmp_path / "figures.json"
     argv: list[str | Path] = [ROOT / ".venv/bin/ansible-playbook", "-i", lab.inventory, SITE, *options]
@@ -51,7 +51,7 @@ def service(lab: RunningLab) -> PostgreSQL:
     return PostgreSQL(lab)
 
 
-def round_of(
+def run_fault(
     service: PostgreSQL,
     fault: str,
     capsys: pytest.CaptureFixture[str],
@@ -78,11 +78,11 @@ def round_of(
 def test_a_fault_under_load_loses_no_acknowledged_commit(
     service: PostgreSQL, fault: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    round_of(service, fault, capsys)
+    run_fault(service, fault, capsys)
 
 
 @pytest.mark.smoke
-def test_a_lost_zone_loses_no_commit_verify_names_it_and_a_run_afterwards_changes_nothing(
+def test_zone_loss_is_reported_loses_no_commits_and_needs_no_repair(
     lab: RunningLab, service: PostgreSQL, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     seen: dict[str, Any] = {}
@@ -94,12 +94,12 @@ def test_a_lost_zone_loses_no_commit_verify_names_it_and_a_run_afterwards_change
         seen["leader"] = service.leader()
         eventually(lambda: Holdfast(lab).services()["postgresql"]["state"] == "degraded", 60, "status reports degraded")
 
-    round_of(service, "zone-kill", capsys, verify)
+    run_fault(service, "zone-kill", capsys, verify)
     assert seen["verify"].returncode != 0
     assert seen["dead"] in seen["verify"].stdout
     assert "nreachable: zone " in " ".join(seen["verify"].stdout.split())
     eventually(lambda: healthy(lab), 120, "everything is back in sync after the zone recovers")
-    applied = figures(lab, tmp_path)
+    applied = run_site(lab, tmp_path)
     assert {name: item["changed"] for name, item in applied.items() if item["changed"]} == {}
     assert service.leader() == seen["leader"], "neither the zone's recovery nor a run changes the leader"
 
@@ -134,11 +134,9 @@ def test_a_failover_after_replicas_reconnected_does_not_wait_for_a_dead_backup_s
 
 
 @pytest.mark.full
-def test_a_run_on_one_member_alone_changes_nothing_and_harms_nobody(
-    lab: RunningLab, cluster: Cluster, tmp_path: Path
-) -> None:
+def test_run_limited_to_one_member_changes_nothing(lab: RunningLab, cluster: Cluster, tmp_path: Path) -> None:
     before = cluster()
-    result = figures(lab, tmp_path, "--limit", "data-b1")
+    result = run_site(lab, tmp_path, "--limit", "data-b1")
     assert [service for service in result.values() if service["changed"]] == []
     assert {name: (member["Role"], member["TL"]) for name, member in cluster().items()} == {
         name: (member["Role"], member["TL"]) for name, member in before.items()
@@ -168,7 +166,7 @@ def test_a_run_on_one_member_alone_changes_nothing_and_harms_nobody(
         ),
     ],
 )
-def test_a_mistake_leaves_the_running_cluster_alone(
+def test_invalid_setting_leaves_the_running_cluster_unchanged(
     lab: RunningLab, cluster: Cluster, variables: dict[str, object], reason: str
 ) -> None:
     checksums = "sudo sha256sum /etc/patroni/config.yml /etc/pgbouncer/* /etc/haproxy/haproxy.cfg"
@@ -183,8 +181,8 @@ def test_a_mistake_leaves_the_running_cluster_alone(
 def test_the_clusters_configuration_is_reconciled_completely(lab: RunningLab, tmp_path: Path) -> None:
     edit = "edit-config --force -q -s ttl=45 -p work_mem=77MB -s master_start_timeout=99"
     lab.ssh("data-a1", f"sudo patronictl -c /etc/patroni/config.yml {edit}")
-    checked = figures(lab, tmp_path, "--check", "--tags", "postgresql")
-    applied = figures(lab, tmp_path, "--tags", "postgresql")
+    checked = run_site(lab, tmp_path, "--check", "--tags", "postgresql")
+    applied = run_site(lab, tmp_path, "--tags", "postgresql")
     assert checked["postgresql"]["changed"] == applied["postgresql"]["changed"] == 1
     config = lab.ssh("data-a1", "sudo patronictl -c /etc/patroni/config.yml show-config").stdout
     assert "ttl: 12" in config
@@ -197,7 +195,7 @@ def test_a_setting_can_change_while_an_etcd_member_is_down(lab: RunningLab, tmp_
     lab.ssh("data-c1", "sudo systemctl stop etcd")
     try:
         for size in ("21", "20"):
-            figures(lab, tmp_path, "--tags", "postgresql", "--extra-vars", f"postgresql_pool_size={size}")
+            run_site(lab, tmp_path, "--tags", "postgresql", "--extra-vars", f"postgresql_pool_size={size}")
             assert f"default_pool_size = {size}" in lab.ssh("data-b1", "sudo cat /etc/pgbouncer/pgbouncer.ini").stdout
     finally:
         lab.ssh("data-c1", "sudo systemctl start etcd")
@@ -205,21 +203,21 @@ def test_a_setting_can_change_while_an_etcd_member_is_down(lab: RunningLab, tmp_
 
 
 @pytest.mark.full
-def test_an_etcd_member_without_its_data_joins_again(lab: RunningLab, tmp_path: Path) -> None:
+def test_etcd_member_rejoins_after_losing_its_data(lab: RunningLab, tmp_path: Path) -> None:
     lab.ssh("data-b1", "sudo systemctl stop etcd && sudo rm -rf /var/lib/etcd/holdfast")
-    figures(lab, tmp_path, "--tags", "etcd")
+    run_site(lab, tmp_path, "--tags", "etcd")
     eventually(lambda: healthy(lab), 120, "all three etcd members are healthy")
 
 
 @pytest.mark.contract
 @pytest.mark.long
 @pytest.mark.full
-def test_a_setting_that_etcd_dies_of_stops_one_member_and_no_more(lab: RunningLab, tmp_path: Path) -> None:
+def test_setting_that_crashes_etcd_stops_only_one_member(lab: RunningLab, tmp_path: Path) -> None:
     fatal = json.dumps({"etcd_auto_compaction_retention": "a while"})
     result = lab.play(SITE, "--tags", "etcd", "--extra-vars", fatal)
     assert result.returncode != 0
     assert result.stdout.count("may not stop now: ") == 2
     running = [lab.ssh(host, "systemctl is-active etcd", check=False).stdout.strip() for host in MEMBERS]
     assert sorted(running) in (["activating", "active", "active"], ["active", "active", "failed"])
-    figures(lab, tmp_path, "--tags", "etcd")
+    run_site(lab, tmp_path, "--tags", "etcd")
     eventually(lambda: healthy(lab), 120, "all three etcd members are healthy")

@@ -19,7 +19,7 @@ STORES = ("backup-a1", "backup-b1")
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 USER = "backup-postgresql"
 PROGRAM = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
-KNOWN = "-o BatchMode=yes -o UserKnownHostsFile=/etc/pgbackrest/known_hosts -o StrictHostKeyChecking=yes"
+SSH_OPTIONS = "-o BatchMode=yes -o UserKnownHostsFile=/etc/pgbackrest/known_hosts -o StrictHostKeyChecking=yes"
 
 
 def as_postgres(lab: RunningLab, host: str, command: str, *, check: bool = True) -> str:
@@ -29,7 +29,7 @@ def as_postgres(lab: RunningLab, host: str, command: str, *, check: bool = True)
 
 def sftp(lab: RunningLab, store: str, commands: str, user: str = USER) -> str:
     """Run SFTP commands on a store from a member, with the service's key, and return the output."""
-    login = f"sftp -b - -P 2222 -i /etc/pgbackrest/id_ed25519 {KNOWN} {user}@{lab.address(store)}"
+    login = f"sftp -b - -P 2222 -i /etc/pgbackrest/id_ed25519 {SSH_OPTIONS} {user}@{lab.address(store)}"
     return as_postgres(lab, MEMBERS[0], f"printf '%s\n' {shlex.quote(commands)} | {login}", check=False)
 
 
@@ -44,7 +44,7 @@ def report(lab: RunningLab) -> dict[str, Any]:
     return dict(json.loads(as_postgres(lab, leader(lab), f"{PROGRAM} report"))["stores"])
 
 
-def test_every_store_has_a_full_copy_and_its_wal(lab: RunningLab) -> None:
+def test_every_store_has_a_full_backup_and_its_wal(lab: RunningLab) -> None:
     stores = report(lab)
     assert sorted(stores) == sorted(STORES)
     for store in stores.values():
@@ -64,7 +64,7 @@ def test_wal_reaches_every_store_soon_after_it_was_written(lab: RunningLab) -> N
 
 
 @pytest.mark.parametrize("store", STORES)
-def test_what_lies_in_a_store_is_encrypted(lab: RunningLab, store: str) -> None:
+def test_stored_files_are_encrypted(lab: RunningLab, store: str) -> None:
     """Files that are passphrase-encrypted in OpenSSL's format start with this magic string."""
     files = lab.run(store, f"find /srv/holdfast/backup/{USER}/data -type f").split()
     assert len(files) > 5
@@ -91,7 +91,7 @@ def test_an_account_sees_its_own_directory_and_nothing_else(lab: RunningLab, sto
 
 @pytest.mark.parametrize("store", STORES)
 def test_an_account_gets_no_shell_and_no_tunnel(lab: RunningLab, store: str) -> None:
-    login = f"timeout 20 ssh -p 2222 -i /etc/pgbackrest/id_ed25519 {KNOWN} {{}} {USER}@{lab.address(store)}"
+    login = f"timeout 20 ssh -p 2222 -i /etc/pgbackrest/id_ed25519 {SSH_OPTIONS} {{}} {USER}@{lab.address(store)}"
     output = as_postgres(lab, MEMBERS[0], login.format("") + " id < /dev/null", check=False)
     assert "uid=" not in output
     tunnel = "-N -o ExitOnForwardFailure=yes -R 127.0.0.1:9998:127.0.0.1:22"
@@ -100,7 +100,7 @@ def test_an_account_gets_no_shell_and_no_tunnel(lab: RunningLab, store: str) -> 
     assert "prohibited" in as_postgres(lab, MEMBERS[0], forward, check=False)
 
 
-def test_no_secret_of_backups_stands_where_others_can_read_it(lab: RunningLab, secret: Secret) -> None:
+def test_backup_secrets_are_not_world_readable(lab: RunningLab, secret: Secret) -> None:
     key = secret("postgresql/backup_ssh").splitlines()[2]
     search = (
         "f=$(mktemp) && cat > $f && find /etc /home /run /srv /tmp /usr/local /var -xdev -type f -perm /o+r ! -path $f "

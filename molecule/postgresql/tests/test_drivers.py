@@ -15,7 +15,7 @@ from molecule.postgresql.tests.test_backup import MEMBERS
 from tests.integration.conftest import RunningLab
 from tests.integration.postgresql_client import CLIENT_HOST, NAME
 
-HEAD = f"import sys; user, password = sys.stdin.read().split(); host = {NAME!r}; ca = '/etc/holdfast/ca.crt'\n"
+PREAMBLE = f"import sys; user, password = sys.stdin.read().split(); host = {NAME!r}; ca = '/etc/holdfast/ca.crt'\n"
 PSYCOPG = """
 import psycopg
 where = dict(host=host, port=5000, dbname='app', user=user, password=password, sslmode='verify-full', sslrootcert=ca)
@@ -48,8 +48,8 @@ def drivers(lab: RunningLab) -> None:
         pytest.param(ASYNCPG, {"search_path": "app", "statement_timeout": "5s", "jit": "off"}, "app", id="asyncpg"),
     ],
 )
-def test_a_driver_names_settings(lab: RunningLab, program: str, options: Any, says: str) -> None:
-    command = f"python3 -c {shlex.quote(HEAD + program.replace('OPTIONS', repr(options)))} 2>&1"
+def test_driver_sends_startup_parameters(lab: RunningLab, program: str, options: Any, says: str) -> None:
+    command = f"python3 -c {shlex.quote(PREAMBLE + program.replace('OPTIONS', repr(options)))} 2>&1"
     argv = [*lab.lab.ssh_command(lab.address(CLIENT_HOST)), command]
     login = " ".join(lab.credential("postgresql/app_rw"))
     output = subprocess.run(argv, input=login, capture_output=True, text=True, check=False, timeout=60).stdout
@@ -57,10 +57,10 @@ def test_a_driver_names_settings(lab: RunningLab, program: str, options: Any, sa
 
 
 @pytest.mark.usefixtures("drivers")
-def test_who_came_from_where_is_in_the_journal(lab: RunningLab) -> None:
+def test_journal_records_client_user_and_address(lab: RunningLab) -> None:
     since = lab.run(MEMBERS[0], "date '+%F %T'").strip()
     user = lab.credential("postgresql/app_rw")[0]
-    test_a_driver_names_settings(lab, PSYCOPG, "", "app")
+    test_driver_sends_startup_parameters(lab, PSYCOPG, "", "app")
     output = "".join(
         lab.run(member, f"journalctl -u pgbouncer -u haproxy --since '{since}' -o cat") for member in MEMBERS
     )

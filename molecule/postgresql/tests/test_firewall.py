@@ -73,7 +73,7 @@ def test_declared_flows_pass_and_all_others_are_dropped(lab: RunningLab, listene
     assert actual == expected
 
 
-def test_the_controller_gets_in_by_ssh_and_nowhere_else(lab: RunningLab) -> None:
+def test_controller_can_only_connect_over_ssh(lab: RunningLab) -> None:
     import socket
 
     with pytest.raises(OSError, match="timed out"):

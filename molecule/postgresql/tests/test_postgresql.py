@@ -15,12 +15,12 @@ from tests.integration.postgresql_client import Psql, Secret
 
 
 @pytest.mark.parametrize(("port", "replica"), [(5000, "f"), (5001, "t")], ids=["leader", "replicas"])
-def test_a_port_leads_to_the_member_that_it_promises(psql: Psql, port: int, replica: str) -> None:
+def test_port_routes_to_the_leader_or_a_replica(psql: Psql, port: int, replica: str) -> None:
     result = psql("SELECT pg_is_in_recovery()", port=port)
     assert (result.stdout.strip(), result.stderr) == (replica, "")
 
 
-def test_an_application_owns_what_it_makes_through_its_owner_role(psql: Psql) -> None:
+def test_application_objects_belong_to_the_owner_role(psql: Psql) -> None:
     table = "app.made_by_a_test"
     assert psql(f"CREATE TABLE {table} (id int PRIMARY KEY); INSERT INTO {table} VALUES (1)").stderr == ""
     assert (
@@ -65,12 +65,12 @@ def test_a_client_is_refused(psql: Psql, arguments: dict[str, str], reason: str)
     assert reason in result.stderr
 
 
-def test_the_superuser_does_not_get_in_through_the_pool(psql: Psql, lab: RunningLab) -> None:
+def test_superuser_cannot_log_in_through_pgbouncer(psql: Psql, lab: RunningLab) -> None:
     lookup = "SELECT count(*) FROM pgbouncer.lookup('postgres')"
     assert lab.ssh("data-a1", f'sudo -u postgres psql -At -c "{lookup}"').stdout.strip() == "0"
 
 
-def test_a_server_of_another_name_is_not_trusted(psql: Psql, lab: RunningLab) -> None:
+def test_host_name_mismatch_is_rejected(psql: Psql, lab: RunningLab) -> None:
     lab.ssh("app-c1", f"echo '{lab.address('data-a1')} impostor' | sudo tee -a /etc/hosts")
     try:
         assert 'does not match host name "impostor"' in psql("SELECT 1", host="impostor").stderr
@@ -79,7 +79,7 @@ def test_a_server_of_another_name_is_not_trusted(psql: Psql, lab: RunningLab) ->
 
 
 @pytest.mark.parametrize("owner", ["superuser", "replication", "patroni", "pgbouncer", "etcd"])
-def test_no_password_stands_where_others_can_read_it(lab: RunningLab, secret: Secret, owner: str) -> None:
+def test_passwords_are_not_world_readable(lab: RunningLab, secret: Secret, owner: str) -> None:
     search = (
         "f=$(mktemp) && cat > $f && "
         "find /etc /home /run /srv /tmp /var -xdev -type f -perm /o+r ! -path $f -exec grep -lF -f $f {} + ; "

@@ -5,27 +5,27 @@
 
 from __future__ import annotations
 
-from molecule.prometheus.conftest import SERVERS, Watch
+from molecule.prometheus.conftest import SERVERS, Monitoring
 from tests.integration.conftest import ROOT
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 HOST = "data-c1"
 
 
-def test_verify_leaves_a_stopped_server_to_its_own_service(watch: Watch) -> None:
+def test_prometheus_verify_ignores_a_stopped_redis_server(watch: Monitoring) -> None:
     """The server's exporter still responds."""
     watch.lab.run(HOST, "systemctl stop redis-server")
     try:
-        good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus"))
+        assert_succeeded(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus"))
     finally:
         watch.lab.run(HOST, "systemctl start redis-server")
 
 
-def test_verify_names_who_gives_no_metrics(watch: Watch) -> None:
+def test_verify_reports_a_target_that_is_down(watch: Monitoring) -> None:
     watch.lab.run(HOST, "systemctl stop prometheus-node-exporter")
     try:
-        eventually(lambda: watch.asked("watch-a1", "up == 0"), 30, "the target is down")
+        eventually(lambda: watch.query("watch-a1", "up == 0"), 30, "the target is down")
         verified = watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus")
     finally:
         watch.lab.run(HOST, "systemctl start prometheus-node-exporter")
@@ -33,19 +33,19 @@ def test_verify_names_who_gives_no_metrics(watch: Watch) -> None:
     assert f"node_exporter on {HOST} gives no metrics" in verified.stdout
 
 
-def test_a_refused_configuration_changes_nothing(watch: Watch) -> None:
+def test_an_invalid_configuration_changes_nothing(watch: Monitoring) -> None:
     invalid = '{"prometheus_extra_rules": [{"name": "own", "rules": [{"alert": "X", "expr": "up =="}]}]}'
     result = watch.lab.play(ROOT / "playbooks/site.yml", "--tags", "prometheus", "-e", invalid)
     assert result.returncode != 0
     assert "unexpected end of input" in result.stdout
-    assert all(watch.asked(server, "up") for server in SERVERS)
-    good(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus"))
+    assert all(watch.query(server, "up") for server in SERVERS)
+    assert_succeeded(watch.lab.play(ROOT / "playbooks/verify.yml", "--tags", "prometheus"))
 
 
-def test_a_verb_silences_its_service_by_whichever_host_answers(watch: Watch) -> None:
+def test_an_operation_silences_its_service_from_any_reachable_host(watch: Monitoring) -> None:
     watch.lab.stop(SERVERS[0])
     try:
-        output = good(watch.lab.play(ROOT / "playbooks/upgrade.yml", "--tags", "redis"))
+        output = assert_succeeded(watch.lab.play(ROOT / "playbooks/upgrade.yml", "--tags", "redis"))
     finally:
         watch.lab.start(SERVERS[0])
     assert "nobody is told of service redis until" in output

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.browser import seen
+from tests.browser import inspect_page
 from tests.integration.conftest import ROOT, RunningLab
 from tests.waiting import eventually
 
 
-def test_every_panel_draws_its_figures(lab: RunningLab, tmp_path: Path) -> None:
+def test_every_panel_renders_data(lab: RunningLab, tmp_path: Path) -> None:
     """A rate needs two scrapes, and a newly deployed site has had only one."""
     page = tmp_path / "dashboards.html"
     options = ["-e", f"dashboards_file={page}", "-e", "dashboards_hours=0.25"]
@@ -20,7 +20,7 @@ def test_every_panel_draws_its_figures(lab: RunningLab, tmp_path: Path) -> None:
     def all_rendered() -> bool:
         result = lab.play(ROOT / "playbooks/dashboards.yml", *options)
         assert result.returncode == 0, result.stdout + result.stderr
-        charts = seen(page)["charts"]
+        charts = inspect_page(page)["charts"]
         assert len(charts) > 15
         empty = {f"{chart['section']}: {chart['title']}": chart["text"] for chart in charts if chart["coloured"] < 20}
         assert not empty, empty

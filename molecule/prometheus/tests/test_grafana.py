@@ -17,7 +17,7 @@ from tests.lab.site import MIRROR
 PACKAGES = MIRROR / "vendor"
 
 
-def test_grafana_takes_what_it_is_given(lab: RunningLab, tmp_path: Path) -> None:
+def test_grafana_deploys_idempotently_and_verifies(lab: RunningLab, tmp_path: Path) -> None:
     """The role's `verify` logs in and finds all dashboards."""
     packages = sorted(PACKAGES.glob("grafana_*.deb"))
     if not packages:

@@ -11,16 +11,16 @@ import tarfile
 
 import pytest
 
-from molecule.prometheus.conftest import ALERTMANAGERS, MEMBERS, SERVERS, Watch
+from molecule.prometheus.conftest import ALERTMANAGERS, MEMBERS, SERVERS, Monitoring
 from tests.integration.conftest import ROOT
 from tests.waiting import eventually
 
 
 @pytest.mark.parametrize("server", SERVERS)
-def test_each_server_asks_everybody(watch: Watch, server: str) -> None:
+def test_each_server_scrapes_every_target(watch: Monitoring, server: str) -> None:
     targets = {
         (series["metric"]["job"], series["metric"]["host"]): series["value"][1]
-        for series in watch.asked(server, 'up{job!="probe"}')
+        for series in watch.query(server, 'up{job!="probe"}')
     }
     parts = ("haproxy", "patroni", "pgbouncer", "server")
     jobs = ("etcd", "redis", *(f"postgresql/{part}" for part in parts))
@@ -32,10 +32,10 @@ def test_each_server_asks_everybody(watch: Watch, server: str) -> None:
 
 
 @pytest.mark.parametrize("server", SERVERS)
-def test_everybody_is_asked_from_another_zone(watch: Watch, server: str) -> None:
+def test_every_member_is_probed_from_another_zone(watch: Monitoring, server: str) -> None:
     def probes_succeed() -> bool:
         results: dict[tuple[str, str], dict[str, str]] = {}
-        for series in watch.asked(server, "probe_success"):
+        for series in watch.query(server, "probe_success"):
             labels = series["metric"]
             results.setdefault((labels["service"], labels["host"]), {})[labels["instance"]] = series["value"][1]
         expected = {(service, host) for service in ("etcd", "postgresql", "redis") for host in MEMBERS}
@@ -49,15 +49,15 @@ def test_everybody_is_asked_from_another_zone(watch: Watch, server: str) -> None
     assert eventually(probes_succeed, 60, "all probes succeed")
 
 
-def test_the_first_run_started_prometheus_last(watch: Watch) -> None:
+def test_the_first_run_started_prometheus_last(watch: Monitoring) -> None:
     """Otherwise it alerts on services that are not installed yet."""
     later = 'process_start_time_seconds{job!="prometheus"} > scalar(min(process_start_time_seconds{job="prometheus"}))'
-    assert watch.asked(SERVERS[0], 'process_start_time_seconds{job="redis"}')
-    assert watch.asked(SERVERS[0], later) == []
-    assert watch.asked(SERVERS[0], 'last_over_time(ALERTS{alertstate="firing", alertname=~".*Down"}[1h])') == []
+    assert watch.query(SERVERS[0], 'process_start_time_seconds{job="redis"}')
+    assert watch.query(SERVERS[0], later) == []
+    assert watch.query(SERVERS[0], 'last_over_time(ALERTS{alertstate="firing", alertname=~".*Down"}[1h])') == []
 
 
-def test_rules_fire_when_they_should(watch: Watch) -> None:
+def test_rules_fire_when_they_should(watch: Monitoring) -> None:
     """Run the rule tests in tests/alerts with the host's promtool."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz") as archive:
@@ -70,27 +70,27 @@ def test_rules_fire_when_they_should(watch: Watch) -> None:
     assert output.count("SUCCESS") == len(list(ROOT.glob("tests/alerts/*.yml")))
 
 
-def test_alerts_get_through(watch: Watch) -> None:
+def test_alerts_are_delivered(watch: Monitoring) -> None:
     """The pager was down until now, and every Alertmanager retries, so the first notification may be duplicated."""
-    notifications = eventually(lambda: watch.heard("Watchdog"), 150, "the Watchdog alert arrives")
+    notifications = eventually(lambda: watch.notifications("Watchdog"), 150, "the Watchdog alert arrives")
     assert {notification["path"] for notification in notifications} == {"/pulse"}
 
 
 @pytest.mark.parametrize("port", [9090, 9093])
-def test_nobody_gets_in_without_a_password(watch: Watch, port: int) -> None:
-    assert watch.got("watch-b1", f"https://{watch.lab.address('watch-a1')}:{port}/metrics").strip() == "401"
+def test_requests_without_a_password_are_rejected(watch: Monitoring, port: int) -> None:
+    assert watch.http_get("watch-b1", f"https://{watch.lab.address('watch-a1')}:{port}/metrics").strip() == "401"
 
 
 @pytest.mark.parametrize("port", [9100, 9121])
-def test_a_host_tells_only_who_shows_a_certificate(watch: Watch, port: int) -> None:
+def test_exporters_require_a_client_certificate(watch: Monitoring, port: int) -> None:
     url = f"https://{watch.lab.address('data-a1')}:{port}/metrics"
     client_cert = "/etc/holdfast/pki/prometheus/prometheus"
-    assert "certificate required" in watch.got("watch-a1", url)
-    assert watch.got("watch-a1", url, f"{client_cert}.crt", f"{client_cert}.key").startswith("200 # HELP")
+    assert "certificate required" in watch.http_get("watch-a1", url)
+    assert watch.http_get("watch-a1", url, f"{client_cert}.crt", f"{client_cert}.key").startswith("200 # HELP")
 
 
 @pytest.mark.parametrize("host", ["watch-a1", "data-a1"])
-def test_what_is_secret_is_its_owners_alone(watch: Watch, host: str) -> None:
+def test_secrets_are_not_exposed_to_other_users(watch: Monitoring, host: str) -> None:
     secrets = [watch.lab.secret(f"{name}/{part}") for name, part in (("prometheus", "web"), ("redis", "metrics"))]
     for secret in secrets:
         paths = watch.lab.run(host, f"grep -rlF {secret} /etc || true").split()
@@ -106,7 +106,9 @@ def test_what_is_secret_is_its_owners_alone(watch: Watch, host: str) -> None:
     ("port", "database", "may", "may_not"),
     [(5432, "postgres", "SELECT 1", "TABLE pg_authid"), (6432, "pgbouncer", "SHOW VERSION", "KILL postgres")],
 )
-def test_only_the_exporter_needs_no_password(watch: Watch, port: int, database: str, may: str, may_not: str) -> None:
+def test_only_the_exporter_needs_no_password(
+    watch: Monitoring, port: int, database: str, may: str, may_not: str
+) -> None:
     """The exporter can only read metrics. Nobody else can log in as its user, locally or over the network."""
 
     def succeeds(user: str, query: str, host: str = "/var/run/postgresql") -> bool:

@@ -9,12 +9,12 @@ import re
 
 import pytest
 
-from molecule.prometheus.conftest import Watch
+from molecule.prometheus.conftest import Monitoring
 from tests.waiting import eventually
 
 #: Series that exist only at times: for restore-tested backups, a rotation in progress, secrets with a lifetime, and
 #: traces.
-NOT_ALWAYS = {
+INTERMITTENT = {
     "holdfast_copy_proven_seconds",
     "holdfast_rotation_begun_seconds",
     "holdfast_secret_due_seconds",
@@ -29,7 +29,7 @@ OPTIONAL = re.compile(
 IGNORED = "AlertsUndelivered|Disk.*|ElasticsearchDiskWatermark|HostMemoryLow|OomKill"
 
 
-def named(expression: str) -> set[str]:
+def metric_names(expression: str) -> set[str]:
     """Return the metric names in an expression: every word that is not a string, label, function or keyword."""
     labels = r"{[^}]*}|\"[^\"]*\"|\b(by|on|without|ignoring|group_left|group_right)\s*\([^)]*\)"
     bare = re.sub(labels, " ", expression)
@@ -45,23 +45,23 @@ def named(expression: str) -> set[str]:
         ("max_over_time(sum(a + b:c)[1d:1m]) > 1e3 and on (d) e == 1", {"a", "b:c", "e"}),
     ],
 )
-def test_what_an_expression_names(expression: str, series: set[str]) -> None:
-    assert named(expression) == series
+def test_metric_names_are_extracted_from_an_expression(expression: str, series: set[str]) -> None:
+    assert metric_names(expression) == series
 
 
-def test_every_series_of_rules_and_panels_is_there(watch: Watch) -> None:
-    groups = watch.lab.evaluated("lookup('holdfast.platform.alert_rules')")
-    dashboards = watch.lab.evaluated("lookup('holdfast.platform.dashboards')")
+def test_every_series_of_rules_and_panels_exists(watch: Monitoring) -> None:
+    groups = watch.lab.evaluate("lookup('holdfast.platform.alert_rules')")
+    dashboards = watch.lab.evaluate("lookup('holdfast.platform.dashboards')")
     expressions = [rule["expr"] for group in groups for rule in group["rules"]]
     expressions += [panel["query"] for item in dashboards for panel in item["panels"]]
-    expected = {name for item in expressions for name in named(item) if not OPTIONAL.match(name)} - NOT_ALWAYS
+    expected = {name for item in expressions for name in metric_names(item) if not OPTIONAL.match(name)} - INTERMITTENT
     if not watch.lab.group("backup_store"):
         expected = {name for name in expected if not name.startswith("holdfast_backup_")}
     assert len(expected) > 15
 
     def all_exist() -> bool:
         query = f'group by (__name__) ({{__name__=~"{"|".join(sorted(expected))}"}})'
-        result = watch.asked(watch.lab.group("prometheus")[0], query)
+        result = watch.query(watch.lab.group("prometheus")[0], query)
         missing = expected - {item["metric"]["__name__"] for item in result}
         assert not missing, sorted(missing)
         return True
@@ -69,12 +69,12 @@ def test_every_series_of_rules_and_panels_is_there(watch: Watch) -> None:
     eventually(all_exist, 90, "all series exist")
 
 
-def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Watch) -> None:
+def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Monitoring) -> None:
     server = watch.lab.group("prometheus")[0]
 
     def quiet() -> bool:
-        assert watch.asked(server, "prometheus_rule_group_last_evaluation_timestamp_seconds == 0") == []
-        alerts = watch.asked(server, f'ALERTS{{alertname!~"{IGNORED}"}}')
+        assert watch.query(server, "prometheus_rule_group_last_evaluation_timestamp_seconds == 0") == []
+        alerts = watch.query(server, f'ALERTS{{alertname!~"{IGNORED}"}}')
         assert [item["metric"]["alertname"] for item in alerts] == ["Watchdog"], alerts
         return True
 

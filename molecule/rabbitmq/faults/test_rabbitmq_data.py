@@ -20,7 +20,7 @@ import yaml
 from molecule.rabbitmq import lifecycle
 from molecule.rabbitmq.conftest import EMPTY, MEMBERS, Cluster
 from tests.integration import newer_packages
-from tests.runs import good
+from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
 FIRST, SECOND, THIRD = MEMBERS
@@ -122,14 +122,14 @@ def site(rabbitmq: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     configured.queues["events"] = {"type": "stream"}
     for number in range(6):
         rabbitmq.api(FIRST, f"/queues/app/spread-{number}", "PUT", {"durable": True})
-    good(configured.play("site"))
+    assert_succeeded(configured.play("site"))
     yield configured
     for name in ("events", *(f"spread-{number}" for number in range(6))):
         rabbitmq.api(FIRST, f"/queues/app/{name}", "DELETE")
-    good(rabbitmq.play("site"))
+    assert_succeeded(rabbitmq.play("site"))
 
 
-def test_leaders_are_spread_after_a_rolling_restart(site: Site) -> None:
+def test_leaders_are_rebalanced_after_a_rolling_restart(site: Site) -> None:
     def is_balanced() -> bool:
         leaders = Counter(queue.get("leader") for queue in site.get("/queues?disable_stats=true&columns=leader"))
         return len(leaders) == len(MEMBERS) and max(leaders.values()) - min(leaders.values()) <= 2
@@ -137,14 +137,14 @@ def test_leaders_are_spread_after_a_rolling_restart(site: Site) -> None:
     eventually(is_balanced, 30, "the queue leaders are balanced across the members", pause=2)
 
 
-def test_a_client_logs_in_with_a_certificate_of_the_named_ca_only(site: Site) -> None:
+def test_only_certificates_from_the_configured_ca_can_log_in(site: Site) -> None:
     lab = site.cluster.lab
     command = f"python3 -c {shlex.quote(CONNECT)} {lab.address(SECOND)}"
     results = [lab.run(CLIENT, f"{command} {name}").strip() for name in ("good", "forged", "none")]
     assert results == ["accepted", "refused", "refused"]
 
 
-def test_mqtt_is_served_with_the_certificate_of_the_site(site: Site) -> None:
+def test_mqtt_uses_the_site_certificate(site: Site) -> None:
     check = "openssl s_client -connect localhost:8883 -CAfile /etc/holdfast/ca.crt </dev/null 2>&1 || true"
     handshake = site.cluster.lab.run(FIRST, check)
     assert "BEGIN CERTIFICATE" in handshake
@@ -164,7 +164,7 @@ def test_a_disk_limit_that_would_block_publishers_is_refused(site: Site) -> None
 
 def test_a_stuck_stream_and_wrong_limits_do_not_block_their_repair(site: Site) -> None:
     lab = site.cluster.lab
-    start_times = {host: site.cluster.started(host) for host in MEMBERS}
+    start_times = {host: site.cluster.start_time(host) for host in MEMBERS}
     # This stream's replicas could not reconnect after a restart either.
     site.cluster.api(FIRST, "/queues/app/events", "DELETE")
     events = site.queues.pop("events")
@@ -172,19 +172,19 @@ def test_a_stuck_stream_and_wrong_limits_do_not_block_their_repair(site: Site) -
         for host in MEMBERS:
             lab.run(host, BLOCK)
         stuck = {**site.variables["rabbitmq_vhosts"]["app"], "queues": site.queues | {"stuck": {"type": "stream"}}}
-        good(site.play("site", rabbitmq_vhosts={"app": stuck}))
+        assert_succeeded(site.play("site", rabbitmq_vhosts={"app": stuck}))
         assert "stream queue app/stuck is not replicated to rabbit@" in output(site.play("verify"), 2)
         lab.run(SECOND, "rabbitmqctl -q set_disk_free_limit 500000GB")
         lab.run(THIRD, "rabbitmqctl -q set_vm_memory_high_watermark 0.0001")
         site.require_restart()
-        good(site.play("site"))
+        assert_succeeded(site.play("site"))
     finally:
         for host in MEMBERS:
             lab.run(host, "nft delete table inet blocked", check=False)
         site.queues["events"] = events
     assert site.get("/queues/app/stuck") is None
     assert site.get("/health/checks/alarms") == {"status": "ok"}
-    assert not {site.cluster.started(host) for host in MEMBERS} & set(start_times.values())
+    assert not {site.cluster.start_time(host) for host in MEMBERS} & set(start_times.values())
 
 
 @pytest.mark.full
@@ -195,13 +195,13 @@ def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site
     classic = {"durable": True, "arguments": {"x-queue-type": "classic"}}
     site.cluster.api(SECOND, "/queues/app/only-here", "PUT", classic)
     site.cluster.send("only-here", "lost", host=SECOND)
-    start_times = site.cluster.started(SECOND)
+    start_times = site.cluster.start_time(SECOND)
     loss = f"rabbitmq/rabbit@{SECOND}.lab.internal"
     refused = output(site.play("remove", remove_host=SECOND), 2)
     assert "app/only-here holds 1 messages" in refused
     assert f"site_give_up={loss}" in refused
-    assert site.cluster.started(SECOND) == start_times
-    good(site.play("remove", remove_host=SECOND, site_give_up=loss))
+    assert site.cluster.start_time(SECOND) == start_times
+    assert_succeeded(site.play("remove", remove_host=SECOND, site_give_up=loss))
     lab.run(SECOND, f"dpkg -r rabbitmq-server; {EMPTY}", timeout=120)
     try:
         lab.run(SECOND, NEXT_SERIES, timeout=180)
@@ -211,7 +211,7 @@ def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site
         installed = newer_packages.versions(lab, (FIRST, SECOND), ["rabbitmq-server"])
         assert installed[SECOND] == installed[FIRST]
         site.require_restart()
-        good(site.play("site"))
+        assert_succeeded(site.play("site"))
         eventually(lambda: site.online(SECOND, "events") == 3, 60, "the stream has three replicas again", pause=2)
         assert "upgrade to the latest 4.2.x first" in output(site.play("upgrade"), 2)
     finally:
@@ -222,17 +222,17 @@ def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site
 def test_erlang_changes_only_in_an_upgrade(site: Site) -> None:
     lab = site.cluster.lab
     assert '"erlang-.*"' in lab.run(THIRD, "apt-config dump Unattended-Upgrade::Package-Blacklist")
-    start_times = {host: site.cluster.started(host) for host in MEMBERS}
+    start_times = {host: site.cluster.start_time(host) for host in MEMBERS}
     newer_packages.offer(lab, [THIRD], ["erlang-xmerl"], "1")
     try:
-        good(site.play("upgrade"))
+        assert_succeeded(site.play("upgrade"))
     finally:
         newer_packages.withdraw(lab, [THIRD])
     assert newer_packages.versions(lab, [THIRD], ["erlang-xmerl"])[THIRD]["erlang-xmerl"].endswith("+lab1")
-    assert [host for host in MEMBERS if site.cluster.started(host) != start_times[host]] == [THIRD]
+    assert [host for host in MEMBERS if site.cluster.start_time(host) != start_times[host]] == [THIRD]
 
 
-def test_an_export_is_declared_by_naming_its_file(site: Site, tmp_path: Path) -> None:
+def test_objects_in_a_definitions_file_are_declared(site: Site, tmp_path: Path) -> None:
     """When the file is no longer listed, a queue with an unacknowledged message is kept."""
     lab, template = site.cluster.lab, "{{ not a template }}"
     export = site.get("/definitions")
@@ -243,7 +243,7 @@ def test_an_export_is_declared_by_naming_its_file(site: Site, tmp_path: Path) ->
     export["vhosts"] = [vhost for vhost in export["vhosts"] if vhost["name"] != "/"]
     export["queues"] = [{"vhost": "app", "name": "moved", "durable": True, "auto_delete": False, "arguments": {}}]
     (tmp_path / "export.json").write_text(json.dumps(export), encoding="utf-8")
-    good(site.play("site", rabbitmq_definitions_files=str(tmp_path / "export.json")))
+    assert_succeeded(site.play("site", rabbitmq_definitions_files=str(tmp_path / "export.json")))
     assert site.get("/vhosts/moved")["description"] == template
     assert site.get("/users/moved")["password_hash"] == account["password_hash"]
     assert site.get("/queues/app/moved?columns=type") == {"type": "classic"}
@@ -256,10 +256,10 @@ def test_an_export_is_declared_by_naming_its_file(site: Site, tmp_path: Path) ->
         assert consumer.stdout.readline() == "unacknowledged\n"
         assert "queue app/moved is declared no more, and holds 1 messages" in output(site.play("site"))
     assert (site.get("/vhosts/moved"), site.get("/users/moved")) == (None, None)
-    assert eventually(lambda: site.cluster.take("moved"), 30, "the message is requeued") == ["unacknowledged"]
+    assert eventually(lambda: site.cluster.consume("moved"), 30, "the message is requeued") == ["unacknowledged"]
 
 
-def test_every_type_of_object_converges_through_its_life(site: Site) -> None:
+def test_every_object_type_converges_through_its_lifecycle(site: Site) -> None:
     for stage in lifecycle.STAGES:
         assert "declared no more" not in output(site.play("site", **lifecycle.declared(stage))), stage
         assert list(lifecycle.mismatches(stage, site.get)) == [], stage

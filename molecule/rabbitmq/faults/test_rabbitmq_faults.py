@@ -12,7 +12,7 @@ import pytest
 
 from molecule.rabbitmq.conftest import EMPTY, MEMBERS, Cluster
 from tests.integration.conftest import ROOT
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 STOP = "systemctl mask --runtime -q rabbitmq-server; systemctl kill -s KILL rabbitmq-server"
@@ -20,31 +20,31 @@ START = "systemctl unmask --runtime -q rabbitmq-server; systemctl start rabbitmq
 
 
 def test_settings_change_one_member_at_a_time_and_no_message_is_lost(rabbitmq: Cluster) -> None:
-    rabbitmq.whole()
-    start_times = {host: rabbitmq.started(host) for host in MEMBERS}
+    rabbitmq.wait_until_healthy()
+    start_times = {host: rabbitmq.start_time(host) for host in MEMBERS}
     rabbitmq.send("orders", "kept")
-    good(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_settings": {"channel_max": 1000}})))
-    after = {host: rabbitmq.started(host) for host in MEMBERS}
+    assert_succeeded(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_settings": {"channel_max": 1000}})))
+    after = {host: rabbitmq.start_time(host) for host in MEMBERS}
     assert not set(after.values()) & set(start_times.values())
-    assert rabbitmq.take("orders") == ["kept"]
-    good(rabbitmq.play("site"))
-    unchanged(rabbitmq.play("site", "--check"))
+    assert rabbitmq.consume("orders") == ["kept"]
+    assert_succeeded(rabbitmq.play("site"))
+    assert_unchanged(rabbitmq.play("site", "--check"))
 
 
 @pytest.mark.contract
-def test_a_bad_configuration_is_refused_before_anything_changed(rabbitmq: Cluster) -> None:
-    start_times = {host: rabbitmq.started(host) for host in MEMBERS}
+def test_an_invalid_configuration_is_rejected_before_any_change(rabbitmq: Cluster) -> None:
+    start_times = {host: rabbitmq.start_time(host) for host in MEMBERS}
     for invalid in ({"channel_max": "many"}, {"chanel_max": 1}):
         result = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_settings": invalid}))
         assert result.returncode == 2
         assert next(iter(invalid)) in result.stdout, result.stdout[-3000:]
-    assert {host: rabbitmq.started(host) for host in MEMBERS} == start_times
-    unchanged(rabbitmq.play("site", "--check"))
+    assert {host: rabbitmq.start_time(host) for host in MEMBERS} == start_times
+    assert_unchanged(rabbitmq.play("site", "--check"))
 
 
 @pytest.mark.contract
 @pytest.mark.long
-def test_the_guard_spares_nobody_while_a_member_is_down(rabbitmq: Cluster) -> None:
+def test_the_guard_refuses_restarts_while_a_member_is_down(rabbitmq: Cluster) -> None:
     """The member that is down is restarted, and the next run succeeds."""
     down, up = MEMBERS[2], MEMBERS[1]
     rabbitmq.lab.run(down, STOP)
@@ -56,17 +56,17 @@ def test_the_guard_spares_nobody_while_a_member_is_down(rabbitmq: Cluster) -> No
         assert f"{down} is down" in result.stdout
     finally:
         rabbitmq.lab.run(down, START, timeout=300)
-    rabbitmq.whole()
-    good(rabbitmq.play("site"))
+    rabbitmq.wait_until_healthy()
+    assert_succeeded(rabbitmq.play("site"))
 
 
 @pytest.mark.full
-def test_what_is_declared_no_more_goes_unless_it_holds_messages(rabbitmq: Cluster) -> None:
+def test_undeclared_objects_are_deleted_unless_they_hold_messages(rabbitmq: Cluster) -> None:
     vhosts = {
         "extra": {"queues": {"full": {}, "empty": {}}},
         "app": {"queues": {"orders": {"arguments": {"x-delivery-limit": 5}}}},
     }
-    good(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": vhosts})))
+    assert_succeeded(rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": vhosts})))
     for user in ("holdfast", "holdfast_b"):
         permissions = {"configure": ".*", "write": ".*", "read": ".*"}
         rabbitmq.api(MEMBERS[0], f"/permissions/extra/{user}", "PUT", permissions)
@@ -74,75 +74,75 @@ def test_what_is_declared_no_more_goes_unless_it_holds_messages(rabbitmq: Cluste
     assert rabbitmq.api(MEMBERS[0], "/exchanges/extra/amq.default/publish", "POST", body) == {"routed": True}
     vhosts["extra"] = {"queues": {}}
     result = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": vhosts}))
-    good(result)
+    assert_succeeded(result)
     assert "queue extra/full is declared no more, and holds 1 messages" in " ".join(result.stderr.split())
     remaining = {queue["name"] for queue in rabbitmq.api(MEMBERS[0], "/queues/extra?columns=name")}
     assert remaining == {"full"}
-    good(rabbitmq.play("site", "-e", "site_give_up=rabbitmq/extra"))
+    assert_succeeded(rabbitmq.play("site", "-e", "site_give_up=rabbitmq/extra"))
     assert "extra" not in {vhost["name"] for vhost in rabbitmq.api(MEMBERS[0], "/vhosts?columns=name")}
-    unchanged(rabbitmq.play("site"))
+    assert_unchanged(rabbitmq.play("site"))
 
 
 @pytest.mark.full
-def test_a_member_that_lost_its_data_gets_them_back(rabbitmq: Cluster) -> None:
+def test_a_member_that_lost_its_data_resynchronizes(rabbitmq: Cluster) -> None:
     rabbitmq.send("orders", "kept")
     lost = rabbitmq.leader()
     rabbitmq.lab.run(lost, EMPTY, timeout=120)
-    good(rabbitmq.play("site"))
-    rabbitmq.whole()
+    assert_succeeded(rabbitmq.play("site"))
+    rabbitmq.wait_until_healthy()
     assert len(rabbitmq.api(MEMBERS[0], "/queues/app/orders?columns=members")["members"]) == 3
-    assert rabbitmq.take("orders", lost) == ["kept"]
-    unchanged(rabbitmq.play("site"))
-    good(rabbitmq.play("verify"))
+    assert rabbitmq.consume("orders", lost) == ["kept"]
+    assert_unchanged(rabbitmq.play("site"))
+    assert_succeeded(rabbitmq.play("verify"))
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("dead", [False, True])
-def test_a_member_leaves_and_comes_back(rabbitmq: Cluster, dead: bool) -> None:
+def test_a_removed_member_rejoins(rabbitmq: Cluster, dead: bool) -> None:
     removed = MEMBERS[1]
     rabbitmq.send("orders", "kept")
     if dead:
         rabbitmq.lab.stop(removed)
     try:
-        good(rabbitmq.lab.make("remove", f"HOST={removed}", "SERVICE=rabbitmq"))
+        assert_succeeded(rabbitmq.lab.make("remove", f"HOST={removed}", "SERVICE=rabbitmq"))
         assert len(rabbitmq.api(MEMBERS[0], "/nodes?columns=name")) == 2
     finally:
         if dead:
             rabbitmq.lab.start(removed)
-    good(rabbitmq.play("site"))
-    rabbitmq.whole()
-    assert rabbitmq.take("orders", removed) == ["kept"]
-    good(rabbitmq.play("verify"))
+    assert_succeeded(rabbitmq.play("site"))
+    rabbitmq.wait_until_healthy()
+    assert rabbitmq.consume("orders", removed) == ["kept"]
+    assert_succeeded(rabbitmq.play("verify"))
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("when", ["Start it", "Let a new member join", "Reconcile queues"])
-def test_a_killed_forming_ends_in_one_cluster(rabbitmq: Cluster, when: str) -> None:
+def test_an_interrupted_bootstrap_converges_to_one_cluster(rabbitmq: Cluster, when: str) -> None:
     for host in MEMBERS:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
     refused = rabbitmq.play("site")
     match = re.search(r"site_give_up=(rabbitmq/[0-9a-f]+)", refused.stdout)
     assert match, refused.stdout[-3000:]
     confirm = ("-e", f"site_give_up={match[1]}")
-    rabbitmq.lab.killed(ROOT / "playbooks/site.yml", "--tags", "rabbitmq", *confirm, when=when, after=1)
-    good(rabbitmq.play("site", *confirm))
-    good(rabbitmq.play("verify"))
+    rabbitmq.lab.play_and_kill(ROOT / "playbooks/site.yml", "--tags", "rabbitmq", *confirm, when=when, after=1)
+    assert_succeeded(rabbitmq.play("site", *confirm))
+    assert_succeeded(rabbitmq.play("verify"))
 
 
 @pytest.mark.full
-def test_empty_hosts_get_the_lost_cluster_back(rabbitmq: Cluster) -> None:
+def test_a_lost_cluster_is_restored_to_empty_hosts(rabbitmq: Cluster) -> None:
     """After all members are lost, bootstrap is refused and the old cluster is restored from its backup."""
     rabbitmq.api(MEMBERS[0], "/queues/app/by-hand", "PUT", {"durable": True})
-    good(rabbitmq.play("backup"))
+    assert_succeeded(rabbitmq.play("backup"))
     for host in MEMBERS:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
     refused = rabbitmq.play("site")
     assert refused.returncode == 2
     assert "copies of an older rabbitmq" in refused.stdout, refused.stdout[-3000:]
-    good(rabbitmq.play("restore"))
+    assert_succeeded(rabbitmq.play("restore"))
     assert rabbitmq.api(MEMBERS[1], "/queues/app/by-hand?columns=name") == {"name": "by-hand"}
-    unchanged(rabbitmq.play("site"))
-    good(rabbitmq.play("verify"))
+    assert_unchanged(rabbitmq.play("site"))
+    assert_succeeded(rabbitmq.play("verify"))
 
 
 @pytest.mark.full
@@ -155,19 +155,19 @@ def test_a_restore_keeps_current_passwords_policies_and_messages(rabbitmq: Clust
     for name in ("capped", "deleted"):
         rabbitmq.api(MEMBERS[0], f"/queues/app/{name}", "PUT", {"durable": True})
     cap(1)
-    good(rabbitmq.play("backup"))
+    assert_succeeded(rabbitmq.play("backup"))
     cap(100)
     rabbitmq.api(MEMBERS[0], "/queues/app/deleted", "DELETE")
-    good(rabbitmq.lab.make("rotate", "SECRET=rabbitmq/admin"))
+    assert_succeeded(rabbitmq.lab.make("rotate", "SECRET=rabbitmq/admin"))
     rabbitmq.send("capped", "a", "b", "c")
-    assert "policy app/cap" in good(rabbitmq.play("restore"))
+    assert "policy app/cap" in assert_succeeded(rabbitmq.play("restore"))
     assert rabbitmq.api(MEMBERS[0], "/queues/app/deleted?columns=name") == {"name": "deleted"}
     assert rabbitmq.api(MEMBERS[0], "/policies/app/cap")["definition"] == {"max-length": 100}
-    assert rabbitmq.take("capped") == ["a", "b", "c"]
+    assert rabbitmq.consume("capped") == ["a", "b", "c"]
 
 
 @pytest.mark.full
-def test_messages_go_to_another_site_as_well(rabbitmq: Cluster) -> None:
+def test_a_shovel_forwards_messages_to_another_site(rabbitmq: Cluster) -> None:
     """Use a shovel as documented. A virtual host on another member simulates the other site."""
     destination = (
         "amqps://{{ rabbitmq_admin_user }}:{{ rabbitmq_admin_password | urlencode }}@{{ rabbitmq_members[1].fqdn }}"
@@ -188,14 +188,14 @@ def test_messages_go_to_another_site_as_well(rabbitmq: Cluster) -> None:
     arrived = {"durable": True, "arguments": {"x-queue-type": "quorum"}}
     rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived", "PUT", arrived)
     try:
-        good(rabbitmq.play("site", "-e", json.dumps(variables)))
+        assert_succeeded(rabbitmq.play("site", "-e", json.dumps(variables)))
         body = {"properties": {"delivery_mode": 2}, "payload_encoding": "string", "routing_key": "", "payload": "kept"}
         assert rabbitmq.api(MEMBERS[0], "/exchanges/app/all/publish", "POST", body) == {"routed": True}
         request = {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"}
         received = eventually(
             lambda: rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived/get", "POST", request), 60, "the message arrives"
         )
-        assert [message["payload"] for message in received] == rabbitmq.take("orders") == ["kept"]
+        assert [message["payload"] for message in received] == rabbitmq.consume("orders") == ["kept"]
     finally:
         rabbitmq.api(MEMBERS[0], "/queues/holdfast/arrived", "DELETE")
-        good(rabbitmq.play("site"))
+        assert_succeeded(rabbitmq.play("site"))

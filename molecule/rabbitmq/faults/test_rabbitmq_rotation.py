@@ -12,15 +12,15 @@ from dataclasses import dataclass
 import pytest
 
 from molecule.rabbitmq.conftest import MEMBERS, Cluster
+from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.ledger import Entry
 from tests.chaos.services import load
-from tests.chaos.unharmed import unharmed
 from tests.integration.conftest import RunningLab
 from tests.rotations import JOURNALED, WRITERS, Rotations, within
 
 FILE = "/etc/app/queue.json"
 SECRETS = ("rabbitmq/app", "rabbitmq/admin")
-EVERY = ",".join(SECRETS)
+ALL_SECRETS = ",".join(SECRETS)
 
 
 @dataclass
@@ -35,7 +35,7 @@ class Rotation(Rotations):
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()
         }
-        return unharmed(load("rabbitmq", self.lab), clients, name)
+        return assert_no_client_errors(load("rabbitmq", self.lab), clients, name)
 
 
 @pytest.fixture(scope="module")
@@ -47,11 +47,11 @@ def rotation(lab: RunningLab) -> Rotation:
 
 
 @pytest.mark.full
-def test_new_passwords_while_applications_send(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
+def test_passwords_rotate_while_applications_publish(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
     before = rotation.known()
     with rotation.clients("rabbitmq-rotation") as entries:
         start = time.monotonic()
-        result = rotation.rotate(EVERY, "--diff")
+        result = rotation.rotate(ALL_SECRETS, "--diff")
         seconds = time.monotonic() - start
     assert result.returncode == 0, result.stdout[-3000:]
     after = rotation.known()
@@ -62,31 +62,31 @@ def test_new_passwords_while_applications_send(rotation: Rotation, capsys: pytes
 
 
 @pytest.mark.full
-def test_killed_anywhere(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
+def test_rotation_resumes_after_a_kill_at_every_step(rotation: Rotation, capsys: pytest.CaptureFixture[str]) -> None:
     """Kill each run one step later than the previous run, until the rotation completes."""
     before = rotation.known()
     with rotation.clients("rabbitmq-killed") as entries:
-        kills = rotation.killed_along(EVERY, [(point, 0.4) for point in JOURNALED])
+        kills = rotation.kill_at_each(ALL_SECRETS, [(point, 0.4) for point in JOURNALED])
     with capsys.disabled():
         print(f"\nkilled {kills} times, {len(entries)} messages, none failed")
     assert not set(rotation.known().values()) & set(before.values())
 
 
 @pytest.mark.full
-def test_a_new_cookie_stops_nobody(rotation: Rotation, rabbitmq: Cluster) -> None:
+def test_cookie_rotation_restarts_no_member(rotation: Rotation, rabbitmq: Cluster) -> None:
     """Also when the run is killed while it applies the cookie. A restarted member rejoins with the new cookie."""
-    rabbitmq.whole()
+    rabbitmq.wait_until_healthy()
     cookie, old = "rabbitmq/cookie", rotation.lab.secret("rabbitmq/cookie")
-    start_times = {host: rabbitmq.started(host) for host in MEMBERS}
+    start_times = {host: rabbitmq.start_time(host) for host in MEMBERS}
     with rotation.clients("rabbitmq-cookie"):
         rotation.killed(cookie, within("switched", "Ask the live cluster"), 2)
         result = rotation.rotate(cookie)
     assert result.returncode == 0, result.stdout[-3000:]
-    assert {host: rabbitmq.started(host) for host in MEMBERS} == start_times
+    assert {host: rabbitmq.start_time(host) for host in MEMBERS} == start_times
     new = rotation.lab.secret(cookie)
     assert new != old
     ping = "RABBITMQ_ERLANG_COOKIE=$(cat) rabbitmq-diagnostics -q ping >/dev/null 2>&1 && echo in || echo out"
     for host in MEMBERS:
         assert [rotation.lab.run(host, ping, value).strip() for value in (new, old)] == ["in", "out"]
     rotation.lab.run(MEMBERS[1], "systemctl restart rabbitmq-server", timeout=300)
-    rabbitmq.whole()
+    rabbitmq.wait_until_healthy()

@@ -15,7 +15,7 @@ from tests.waiting import eventually
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_what_is_secret_is_its_owners_alone(rabbitmq: Cluster, host: str) -> None:
+def test_secret_files_have_restrictive_permissions(rabbitmq: Cluster, host: str) -> None:
     files = {
         "/etc/holdfast/rabbitmq/home/.erlang.cookie": "400 rabbitmq",
         "/etc/holdfast/rabbitmq/access.json": "600 root",
@@ -32,7 +32,7 @@ def test_queues_have_a_replica_in_each_zone(rabbitmq: Cluster) -> None:
     assert queue["arguments"] == {"x-queue-type": "quorum", "x-delivery-limit": 5}
 
 
-def test_a_user_gets_in_with_today_s_password_alone(rabbitmq: Cluster) -> None:
+def test_only_the_current_password_is_accepted(rabbitmq: Cluster) -> None:
     """Log in like an application, from a host in another tier. The inactive user has no password."""
     user, password = rabbitmq.lab.credential("rabbitmq/app")
     other = {"app_a": "app_b", "app_b": "app_a"}[user]
@@ -57,7 +57,7 @@ except Exception as error:
     assert output == ["in", *["ProbableAuthenticationError"] * 4]
 
 
-def test_nobody_talks_in_the_clear(rabbitmq: Cluster) -> None:
+def test_no_plaintext_listener_is_open(rabbitmq: Cluster) -> None:
     open_ = rabbitmq.lab.run("data-a1", "ss -Hlnt | awk '{print $4}' | sed 's/.*://' | sort -nu").split()
     assert {"5671", "15671", "25672"} <= set(open_)
     assert not {"5672", "15672"} & set(open_)
@@ -67,7 +67,7 @@ def test_nobody_talks_in_the_clear(rabbitmq: Cluster) -> None:
     assert "Verify return code: 0 (ok)" in rabbitmq.lab.run("data-b1", command)
 
 
-def test_rabbitmqctl_hears_from_all_members(rabbitmq: Cluster) -> None:
+def test_rabbitmqctl_gets_replies_from_all_members(rabbitmq: Cluster) -> None:
     def lists_all_queues(host: str) -> bool:
         output = rabbitmq.lab.run(host, "rabbitmqctl -q -t 30 list_queues -p app name messages consumers")
         return {line.split()[0] for line in output.splitlines()} >= {"orders", "dead"}
@@ -76,7 +76,7 @@ def test_rabbitmqctl_hears_from_all_members(rabbitmq: Cluster) -> None:
         eventually(partial(lists_all_queues, host), 60, f"{host} gets replies from all members")
 
 
-def test_the_metrics_are_there(rabbitmq: Cluster) -> None:
+def test_metrics_are_exposed(rabbitmq: Cluster) -> None:
     script = """
 import ssl, urllib.request
 tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
@@ -85,7 +85,7 @@ print(urllib.request.urlopen("https://data-a1.lab.internal:15691/metrics", conte
     assert "rabbitmq_queues" in rabbitmq.lab.run("data-a1", f"python3 -c '{script}'")
 
 
-def test_the_first_run_leaves_a_copy_in_each_store(rabbitmq: Cluster) -> None:
+def test_the_first_run_backs_up_to_each_store(rabbitmq: Cluster) -> None:
     reports = [rabbitmq.lab.run(host, "cat /var/lib/holdfast/backup/rabbitmq/last.json || true") for host in MEMBERS]
     repositories = next(json.loads(text)["repositories"] for text in reports if text)
     assert {name for name, result in repositories.items() if result["id"]} == {"backup-a1", "backup-b1"}

@@ -10,14 +10,16 @@ import json
 import pytest
 
 from molecule.redis.conftest import MEMBERS, Redis
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
-COPY = "place=$(mktemp -d) && /usr/local/lib/holdfast/redis/snapshot $place; status=$?; rm -r $place; exit $status"
-SNAPSHOTS = ("-e", json.dumps({"redis_settings": {"appendonly": "no"}}))
+BACKUP_COMMAND = (
+    "place=$(mktemp -d) && /usr/local/lib/holdfast/redis/snapshot $place; status=$?; rm -r $place; exit $status"
+)
+RDB_ONLY = ("-e", json.dumps({"redis_settings": {"appendonly": "no"}}))
 
 
-def saving(redis: Redis, host: str) -> None:
+def start_slow_save(redis: Redis, host: str) -> None:
     """Start a background save that takes several seconds."""
     delay = 5_000_000 // int(redis.cli("dbsize", host))
     redis.cli(f"config set rdb-key-save-delay {delay}", host)
@@ -26,21 +28,21 @@ def saving(redis: Redis, host: str) -> None:
 
 
 @pytest.mark.parametrize("killed", [False, True])
-def test_a_copy_waits_for_a_snapshot_and_does_not_mind_one_that_was_killed(redis: Redis, *, killed: bool) -> None:
+def test_backup_waits_for_running_save_and_tolerates_killed_save(redis: Redis, *, killed: bool) -> None:
     leader = redis.primary()
     redis.cli("set test:copied 1", leader)
-    saving(redis, leader)
+    start_slow_save(redis, leader)
     if killed:
         redis.lab.run(leader, "kill -KILL $(ps -o pid= --ppid $(systemctl show -P MainPID redis-server))")
         eventually(lambda: redis.info(leader, "persistence")["rdb_last_bgsave_status"] == "err", 20, "the save fails")
-    summary = json.loads(redis.lab.run(leader, COPY))
+    summary = json.loads(redis.lab.run(leader, BACKUP_COMMAND))
     assert summary["keys"] >= 1
     assert redis.info(leader, "persistence")["rdb_last_bgsave_status"] == "ok"
 
 
-def test_a_restore_that_would_fail_stops_nobody(redis: Redis) -> None:
-    good(redis.play("backup"))
-    start_times = {host: redis.started(host) for host in MEMBERS}
+def test_failed_restore_preflight_stops_no_member(redis: Redis) -> None:
+    assert_succeeded(redis.play("backup"))
+    start_times = {host: redis.start_time(host) for host in MEMBERS}
     data_dir, mounted = "/var/lib/redis/holdfast", redis.replicas()
     for host in mounted:
         redis.lab.run(host, f"mount -t tmpfs none {data_dir}")
@@ -51,19 +53,19 @@ def test_a_restore_that_would_fail_stops_nobody(redis: Redis) -> None:
             redis.lab.run(host, f"umount {data_dir}")
     assert result.returncode == 2
     assert result.stdout.count(f"nothing was changed, because {data_dir} is a mount point") >= 2
-    assert {host: redis.started(host) for host in MEMBERS} == start_times
+    assert {host: redis.start_time(host) for host in MEMBERS} == start_times
 
 
 @pytest.mark.full
-def test_data_outlive_every_change_of_their_form(redis: Redis) -> None:
-    good(redis.play("site", *SNAPSHOTS))
+def test_data_survives_persistence_format_changes(redis: Redis) -> None:
+    assert_succeeded(redis.play("site", *RDB_ONLY))
     redis.cli("set test:form before", redis.primary())
-    good(redis.play("backup", *SNAPSHOTS))
+    assert_succeeded(redis.play("backup", *RDB_ONLY))
     redis.cli("set test:form after", redis.primary())
-    good(redis.play("restore", *SNAPSHOTS))
-    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
+    assert_succeeded(redis.play("restore", *RDB_ONLY))
+    eventually(redis.is_converged, 120, "all replicas follow one primary", pause=0.5)
     assert redis.cli("get test:form", redis.primary()) == "before"
-    unchanged(redis.play("site", *SNAPSHOTS))
+    assert_unchanged(redis.play("site", *RDB_ONLY))
 
     # All servers crash after the new setting is written, but before they apply it.
     for host in MEMBERS:
@@ -71,8 +73,8 @@ def test_data_outlive_every_change_of_their_form(redis: Redis) -> None:
         redis.lab.run(host, "sed -i 's/^appendonly no/appendonly yes/' /etc/redis/holdfast-running.conf")
     for host in MEMBERS:
         redis.lab.run(host, "systemctl kill -s KILL redis-server")
-    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
+    eventually(redis.is_converged, 120, "all replicas follow one primary", pause=0.5)
     assert redis.cli("get test:form", redis.primary()) == "before"
-    good(redis.play("site"))
-    unchanged(redis.play("site"))
-    good(redis.play("verify"))
+    assert_succeeded(redis.play("site"))
+    assert_unchanged(redis.play("site"))
+    assert_succeeded(redis.play("verify"))

@@ -5,22 +5,22 @@
 
 from __future__ import annotations
 
-from molecule.redis.conftest import EMPTY, MEMBERS, Redis
-from tests.runs import good, unchanged
+from molecule.redis.conftest import MEMBERS, WIPE, Redis
+from tests.runs import assert_succeeded, assert_unchanged
 
 
-def test_empty_hosts_get_the_lost_cluster_back(redis: Redis) -> None:
+def test_lost_cluster_is_restored_on_empty_hosts(redis: Redis) -> None:
     leader = redis.primary()
     redis.cli("eval \"for i = 1, 1000 do redis.call('set', 'test:lost:' .. i, i) end\" 0", leader)
     redis.lab.run(leader, "systemctl start holdfast-backup-redis", timeout=300)
     for host in MEMBERS:
-        redis.lab.run(host, EMPTY)
+        redis.lab.run(host, WIPE)
     refused = redis.play("site")
     assert refused.returncode == 2
     assert "copies of an older redis" in refused.stdout, refused.stdout[-3000:]
     assert "holdfast restore redis" in refused.stdout
-    good(redis.play("restore"))
+    assert_succeeded(redis.play("restore"))
     # Not `dbsize`, which also counts the key that `make verify` writes with a one-minute TTL.
     assert redis.cli("eval \"return #redis.call('keys', 'test:lost:*')\" 0", redis.primary()) == "1000"
-    unchanged(redis.play("site"))
-    good(redis.play("verify"))
+    assert_unchanged(redis.play("site"))
+    assert_succeeded(redis.play("verify"))

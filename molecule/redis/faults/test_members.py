@@ -9,10 +9,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from molecule.redis.conftest import EMPTY, MEMBERS, Redis, given_up
+from molecule.redis.conftest import MEMBERS, WIPE, Redis, confirm_data_loss
 from tests.integration import newer_packages
 from tests.integration.conftest import ROOT
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.full
@@ -26,17 +26,17 @@ def _no_leftovers(redis: Redis) -> Iterator[None]:
     newer_packages.withdraw(redis.lab, MEMBERS)
 
 
-def whole(redis: Redis) -> None:
+def assert_healthy(redis: Redis) -> None:
     """Assert that there is one primary with all its replicas, and that every Sentinel lists exactly these members."""
-    eventually(redis.settled, 180, "all replicas follow one primary", pause=1)
-    good(redis.play("verify"))
+    eventually(redis.is_converged, 180, "all replicas follow one primary", pause=1)
+    assert_succeeded(redis.play("verify"))
 
 
-def test_a_killed_upgrade_goes_on_and_the_primary_is_the_last(redis: Redis) -> None:
+def test_interrupted_upgrade_resumes_with_primary_last(redis: Redis) -> None:
     newer_packages.offer(redis.lab, MEMBERS, PACKAGES, "1")
     leader = redis.primary()
     redis.cli("set test:upgrade kept", leader)
-    redis.lab.killed(
+    redis.lab.play_and_kill(
         ROOT / "playbooks/upgrade.yml", "--tags", "redis",
         when=lambda _: any(
             versions["redis-server"].endswith("+lab1")
@@ -44,46 +44,48 @@ def test_a_killed_upgrade_goes_on_and_the_primary_is_the_last(redis: Redis) -> N
         ),
     )  # fmt: skip
     assert redis.primary() == leader, "the primary must not be upgraded before the replicas"
-    good(redis.play("upgrade"))
+    assert_succeeded(redis.play("upgrade"))
     installed = newer_packages.versions(redis.lab, MEMBERS, PACKAGES)
     assert all(version.endswith("+lab1") for versions in installed.values() for version in versions.values()), installed
-    start_times = {host: int(redis.started(host)) for host in MEMBERS}
+    start_times = {host: int(redis.start_time(host)) for host in MEMBERS}
     assert max(start_times, key=lambda host: start_times[host]) == leader, start_times
     assert redis.primary() != leader
     assert redis.cli("get test:upgrade", redis.primary()) == "kept"
-    assert "nothing is newer: no member was touched" in good(redis.play("upgrade"))
-    whole(redis)
+    assert "nothing is newer: no member was touched" in assert_succeeded(redis.play("upgrade"))
+    assert_healthy(redis)
 
 
-def test_the_primary_leaves_and_an_empty_host_takes_its_place(redis: Redis) -> None:
+def test_removed_primary_is_replaced_by_empty_host(redis: Redis) -> None:
     leader = redis.primary()
     redis.cli("set test:replaced kept", leader)
-    good(redis.play("remove", "-e", f"remove_host={leader}"))
+    assert_succeeded(redis.play("remove", "-e", f"remove_host={leader}"))
     others = [host for host in MEMBERS if host != leader]
     assert all(redis.primary(host) != leader for host in others)
     assert all("num-other-sentinels 1 " in " ".join(redis.sentinel("master lab", host).split()) for host in others)
-    redis.lab.run(leader, EMPTY)
-    good(redis.play("site"))
-    whole(redis)
+    redis.lab.run(leader, WIPE)
+    assert_succeeded(redis.play("site"))
+    assert_healthy(redis)
     assert redis.cli("get test:replaced", leader) == "kept"
-    unchanged(redis.play("site"))
+    assert_unchanged(redis.play("site"))
 
 
 @pytest.mark.parametrize("when", ["Form the cluster", "Run the member", "Reconcile users"])
-def test_a_killed_forming_ends_in_one_cluster(redis: Redis, when: str) -> None:
+def test_interrupted_bootstrap_results_in_one_cluster(redis: Redis, when: str) -> None:
     for host in MEMBERS:
-        redis.lab.run(host, EMPTY)
-    confirmation = given_up(redis.play("site"))
-    redis.lab.killed(ROOT / "playbooks/site.yml", "--tags", "redis", *confirmation, when=when, after=1)
-    good(redis.play("site", *confirmation))
-    whole(redis)
+        redis.lab.run(host, WIPE)
+    confirmation = confirm_data_loss(redis.play("site"))
+    redis.lab.play_and_kill(ROOT / "playbooks/site.yml", "--tags", "redis", *confirmation, when=when, after=1)
+    assert_succeeded(redis.play("site", *confirmation))
+    assert_healthy(redis)
 
 
-def test_a_killed_restore_is_run_again(redis: Redis) -> None:
+def test_interrupted_restore_can_be_rerun(redis: Redis) -> None:
     redis.cli("set test:restored before", redis.primary())
-    good(redis.play("backup"))
+    assert_succeeded(redis.play("backup"))
     redis.cli("set test:restored after", redis.primary())
-    redis.lab.killed(ROOT / "playbooks/restore.yml", "--tags", "redis", when="Swap the data of all members", after=1)
-    good(redis.play("restore"))
-    whole(redis)
+    redis.lab.play_and_kill(
+        ROOT / "playbooks/restore.yml", "--tags", "redis", when="Swap the data of all members", after=1
+    )
+    assert_succeeded(redis.play("restore"))
+    assert_healthy(redis)
     assert redis.cli("get test:restored", redis.primary()) == "before"

@@ -11,15 +11,15 @@ import shlex
 import pytest
 
 from molecule.redis.conftest import CLI, MEMBERS, Redis
-from tests.runs import good, unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 
 @pytest.mark.contract
-def test_a_killed_primary_is_replaced_and_a_run_keeps_the_new_one(redis: Redis) -> None:
+def test_killed_primary_fails_over_and_deploy_keeps_new_primary(redis: Redis) -> None:
     """Earlier writes survive. The next run changes nothing, so it does not undo the failover."""
     before = redis.primary()
-    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
+    eventually(redis.is_converged, 120, "all replicas follow one primary", pause=0.5)
     redis.cli("set test:failover kept", before)
     redis.cli("wait 2 5000", before)
     redis.lab.run(before, "systemctl mask --runtime -q redis-server; systemctl kill -s KILL redis-server")
@@ -28,50 +28,50 @@ def test_a_killed_primary_is_replaced_and_a_run_keeps_the_new_one(redis: Redis) 
     after = redis.primary(other)
     assert redis.cli("get test:failover", after) == "kept"
     redis.lab.run(before, "systemctl unmask --runtime -q redis-server; systemctl start redis-server")
-    eventually(redis.settled, 120, "the old primary rejoins as a replica", pause=0.5)
-    unchanged(redis.play("site"))
+    eventually(redis.is_converged, 120, "the old primary rejoins as a replica", pause=0.5)
+    assert_unchanged(redis.play("site"))
     assert redis.primary() == after
-    good(redis.play("verify"))
+    assert_succeeded(redis.play("verify"))
 
 
 @pytest.mark.full
-def test_settings_change_without_a_restart_or_with_one_the_primary_last(redis: Redis) -> None:
+def test_settings_apply_at_runtime_or_by_rolling_restart(redis: Redis) -> None:
     """A write that was acknowledged before the switchover survives."""
-    start_times = {host: redis.started(host) for host in MEMBERS}
+    start_times = {host: redis.start_time(host) for host in MEMBERS}
     leader = redis.primary()
     small = {"redis_maxmemory": "128mb", "redis_down_after": 6000}
-    good(redis.play("site", "-e", json.dumps(small)))
+    assert_succeeded(redis.play("site", "-e", json.dumps(small)))
     assert {redis.cli("config get maxmemory", host).split()[1] for host in MEMBERS} == {str(128 << 20)}
     assert all("6000" in redis.sentinel("master lab", host).split() for host in MEMBERS)
-    assert {host: redis.started(host) for host in MEMBERS} == start_times
+    assert {host: redis.start_time(host) for host in MEMBERS} == start_times
     assert redis.primary() == leader
 
     redis.cli("set test:restart kept", leader)
-    result = good(redis.play("site", "-e", json.dumps({"redis_settings": {"databases": 8}})))
+    result = assert_succeeded(redis.play("site", "-e", json.dumps({"redis_settings": {"databases": 8}})))
     assert {redis.cli("config get databases", host).split()[1] for host in MEMBERS} == {"8"}, result[-3000:]
     assert {redis.cli("config get maxmemory", host).split()[1] for host in MEMBERS} == {str(512 << 20)}
-    assert all(redis.started(host) != start_times[host] for host in MEMBERS)
+    assert all(redis.start_time(host) != start_times[host] for host in MEMBERS)
     assert redis.primary() != leader
     assert redis.cli("get test:restart", redis.primary()) == "kept"
-    good(redis.play("site"))
-    unchanged(redis.play("site", "--check"))
+    assert_succeeded(redis.play("site"))
+    assert_unchanged(redis.play("site", "--check"))
 
 
 @pytest.mark.contract
 @pytest.mark.long
-def test_a_bad_configuration_is_refused_before_anything_changed(redis: Redis) -> None:
-    start_times = {host: redis.started(host) for host in MEMBERS}
+def test_invalid_configuration_is_rejected_before_any_change(redis: Redis) -> None:
+    start_times = {host: redis.start_time(host) for host in MEMBERS}
     for invalid in ({"databases": "many"}, {"maxmemori": "1gb"}):
         result = redis.play("site", "-e", json.dumps({"redis_settings": invalid}))
         assert result.returncode == 2
         assert f"{next(iter(invalid))}:" in result.stdout, result.stdout[-3000:]
-    assert {host: redis.started(host) for host in MEMBERS} == start_times
-    unchanged(redis.play("site", "--check"))
+    assert {host: redis.start_time(host) for host in MEMBERS} == start_times
+    assert_unchanged(redis.play("site", "--check"))
 
 
 @pytest.mark.contract
 @pytest.mark.long
-def test_the_guard_spares_nobody_while_a_replica_is_down(redis: Redis) -> None:
+def test_guard_blocks_restart_while_replica_is_down(redis: Redis) -> None:
     """A full run succeeds once the replica has recovered."""
     down, up = redis.replicas()
     redis.lab.run(down, "systemctl mask --runtime -q redis-server; systemctl kill -s KILL redis-server")
@@ -82,8 +82,8 @@ def test_the_guard_spares_nobody_while_a_replica_is_down(redis: Redis) -> None:
         assert f"{up} may not stop now: {down} is down" in result.stdout, result.stdout[-3000:]
     finally:
         redis.lab.run(down, "systemctl unmask --runtime -q redis-server; systemctl start redis-server")
-    eventually(redis.settled, 120, "all replicas follow one primary", pause=0.5)
-    good(redis.play("site"))
+    eventually(redis.is_converged, 120, "all replicas follow one primary", pause=0.5)
+    assert_succeeded(redis.play("site"))
 
 
 #: Briefly blocks a server from reading its replication stream, but never long enough to be marked as down.
@@ -93,7 +93,7 @@ COUNTING = f"(while sleep 0.02; do echo incr test:counted; done) | timeout 300 {
 
 
 @pytest.mark.full
-def test_the_lead_moves_without_losing_a_write_and_never_to_who_must_not_have_it(redis: Redis) -> None:
+def test_switchover_loses_no_writes_and_skips_priority_zero(redis: Redis) -> None:
     """The replica to be promoted lags repeatedly while applications write."""
     leader, (ineligible, slow) = redis.primary(), redis.replicas()
     redis.cli("config set replica-priority 0", ineligible)
@@ -103,7 +103,7 @@ def test_the_lead_moves_without_losing_a_write_and_never_to_who_must_not_have_it
     for host, command in ((slow, busy), (leader, COUNTING)):
         redis.lab.run(host, f"systemd-run -q --collect --unit test-load bash -c {shlex.quote(command)}")
     try:
-        good(redis.play("site", "-e", json.dumps({"redis_settings": {"databases": 9}}), "--limit", leader))
+        assert_succeeded(redis.play("site", "-e", json.dumps({"redis_settings": {"databases": 9}}), "--limit", leader))
     finally:
         for host in (slow, leader):
             redis.lab.run(host, "systemctl stop test-load")
@@ -111,4 +111,4 @@ def test_the_lead_moves_without_losing_a_write_and_never_to_who_must_not_have_it
     assert redis.primary() == slow
     counted = [int(line) for line in redis.lab.run(leader, "cat /tmp/counted").split() if line.isdigit()]
     assert int(redis.cli("get test:counted", slow)) >= counted[-1] > 0
-    good(redis.play("site"))
+    assert_succeeded(redis.play("site"))

@@ -12,22 +12,22 @@ from dataclasses import dataclass
 import pytest
 
 from molecule.redis.conftest import MEMBERS, Redis
+from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.ledger import Entry
 from tests.chaos.services import load
-from tests.chaos.unharmed import unharmed
 from tests.integration.conftest import RunningLab
 from tests.rotations import JOURNALED, PHASES, WRITERS, Rotations
 
 FILE = "/etc/app/cache.json"
 SECRETS = [f"redis/{name}" for name in ("app_cache", "admin", "replica", "sentinel")]
-EVERY = ",".join(SECRETS)
+ALL_SECRETS = ",".join(SECRETS)
 
 
 @dataclass
 class Rotation(Rotations):
     """Rotations of all Redis passwords."""
 
-    def known(self) -> dict[str, str]:
+    def current_passwords(self) -> dict[str, str]:
         return {secret: self.lab.secret(secret) for secret in SECRETS}
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:
@@ -35,11 +35,11 @@ class Rotation(Rotations):
         clients = {
             host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()
         }
-        return unharmed(load("redis", self.lab), clients, name)
+        return assert_no_client_errors(load("redis", self.lab), clients, name)
 
-    def judge(self, before: dict[str, str], redis: Redis) -> None:
+    def assert_rotated(self, before: dict[str, str], redis: Redis) -> None:
         """Assert that every password changed, and that no member's files contain an old one."""
-        after = self.known()
+        after = self.current_passwords()
         assert not set(after.values()) & set(before.values())
         files = "cat /var/lib/redis/sentinel/sentinel.conf /etc/redis/*.conf /etc/redis/*.acl 2>/dev/null || true"
         for host in MEMBERS:
@@ -56,48 +56,52 @@ def rotation(lab: RunningLab) -> Rotation:
     return rotation
 
 
-def test_new_passwords_while_applications_write(
+def test_rotation_while_applications_write(
     rotation: Rotation, redis: Redis, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Rotate the application's password and all internal passwords."""
-    before = rotation.known()
+    before = rotation.current_passwords()
     with rotation.clients("redis-rotation") as entries:
         start = time.monotonic()
-        result = rotation.rotate(EVERY, "--diff")
+        result = rotation.rotate(ALL_SECRETS, "--diff")
         seconds = time.monotonic() - start
     assert result.returncode == 0, result.stdout[-3000:]
-    rotation.judge(before, redis)
-    assert not any(value in result.stdout + result.stderr for value in (*before.values(), *rotation.known().values()))
+    rotation.assert_rotated(before, redis)
+    assert not any(
+        value in result.stdout + result.stderr for value in (*before.values(), *rotation.current_passwords().values())
+    )
     with capsys.disabled():
         print(f"\nrotating {len(SECRETS)} passwords took {seconds:.1f} s, {len(entries)} writes, none failed")
 
 
 @pytest.mark.full
-def test_killed_anywhere(rotation: Rotation, redis: Redis, capsys: pytest.CaptureFixture[str]) -> None:
+def test_rotation_resumes_after_kill_at_each_step(
+    rotation: Rotation, redis: Redis, capsys: pytest.CaptureFixture[str]
+) -> None:
     """Kill each successive run one step later, until the rotation completes."""
-    before = rotation.known()
+    before = rotation.current_passwords()
     with rotation.clients("redis-killed") as entries:
-        kills = rotation.killed_along(EVERY, [(point, 0.4) for point in JOURNALED])
+        kills = rotation.kill_at_each(ALL_SECRETS, [(point, 0.4) for point in JOURNALED])
     with capsys.disabled():
         print(f"\nkilled {kills} times, {len(entries)} writes, none failed")
-    rotation.judge(before, redis)
+    rotation.assert_rotated(before, redis)
 
 
 @pytest.mark.full
-def test_aborted_after_each_phase_the_old_values_are_back(rotation: Rotation, redis: Redis) -> None:
-    before = rotation.known()
+def test_abort_after_each_phase_restores_old_passwords(rotation: Rotation, redis: Redis) -> None:
+    before = rotation.current_passwords()
     with rotation.clients("redis-aborted"):
         for phase in PHASES:
-            rotation.killed(EVERY, f"Enter {phase}")
+            rotation.killed(ALL_SECRETS, f"Enter {phase}")
             if phase == PHASES[-1]:  # the old passwords are about to be revoked, so rollback is impossible
                 break
-            result = rotation.rotate(EVERY, rotate_abort=True)
+            result = rotation.rotate(ALL_SECRETS, rotate_abort=True)
             assert result.returncode == 0, f"{phase}: {result.stdout[-3000:]}"
-            assert rotation.known() == before, phase
+            assert rotation.current_passwords() == before, phase
             assert redis.cli("ping") == "PONG"
-        result = rotation.rotate(EVERY, rotate_abort=True)
+        result = rotation.rotate(ALL_SECRETS, rotate_abort=True)
         if result.returncode != 0:
             assert "the old value is refused already" in result.stdout, result.stdout[-3000:]
-            assert rotation.rotate(EVERY).returncode == 0
+            assert rotation.rotate(ALL_SECRETS).returncode == 0
     verified = redis.play("verify")
     assert verified.returncode == 0, verified.stdout[-3000:]

@@ -20,13 +20,13 @@ from typing import Any
 import pytest
 import yaml
 
-from molecule.redis.conftest import CLI, EMPTY, given_up
+from molecule.redis.conftest import CLI, WIPE, confirm_data_loss
+from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.services.redis import Redis as Service
 from tests.chaos.services.redis_client import KEYS
-from tests.chaos.unharmed import unharmed
 from tests.integration import newer_packages
-from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
-from tests.runs import good, unchanged
+from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.full
@@ -48,7 +48,7 @@ class Shards:
 
     def play(self, name: str, *options: str, tags: str = "redis") -> subprocess.CompletedProcess[str]:
         argv: list[str | Path] = [
-            PROGRAMS / "ansible-playbook",
+            BIN_DIRECTORY / "ansible-playbook",
             "-i",
             self.place,
             ROOT / f"playbooks/{name}.yml",
@@ -64,7 +64,7 @@ class Shards:
     def cli(self, command: str, host: str = "data-a1", *, check: bool = True) -> str:
         return self.lab.run(host, f"{CLI} -c {command}", check=check).strip()
 
-    def leading(self, host: str = "data-a1") -> dict[str, str]:
+    def primaries(self, host: str = "data-a1") -> dict[str, str]:
         """Return the primaries that are not marked as failed, with their first slot range, from a member's view."""
         names = {self.lab.address(name): name for name in MEMBERS}
         lines = [line.split() for line in self.cli("cluster nodes", host).splitlines()]
@@ -74,18 +74,18 @@ class Shards:
             if len(words) > 8 and "master" in words[2] and "fail" not in words[2].split(",")
         }
 
-    def started(self, host: str) -> int:
+    def start_time(self, host: str) -> int:
         """Return the start time of a member's server, in microseconds since boot."""
         return int(self.lab.run(host, "systemctl show -P ExecMainStartTimestampMonotonic redis-server"))
 
-    def killed(self, name: str, when: str, *options: str) -> None:
+    def kill_run(self, name: str, when: str, *options: str) -> None:
         """Kill a run shortly after a task starts."""
         moved = replace(self.lab, site=str(self.place))  # an absolute path is used unchanged
-        moved.killed(ROOT / f"playbooks/{name}.yml", "--tags", "redis", *options, when=when, after=1)
+        moved.play_and_kill(ROOT / f"playbooks/{name}.yml", "--tags", "redis", *options, when=when, after=1)
 
     def zones(self, host: str = "data-a1") -> list[str]:
         """Return the zones of the primaries."""
-        return sorted(name[-2] for name in self.leading(host))
+        return sorted(name[-2] for name in self.primaries(host))
 
 
 @pytest.fixture(scope="module")
@@ -118,57 +118,59 @@ def shards(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     assert result.returncode == 2
     assert "redis_topology: cluster is declared, and" in result.stdout, result.stdout[-3000:]
     for host in ("data-a1", "data-b1", "data-c1"):
-        lab.run(host, EMPTY)
+        lab.run(host, WIPE)
     yield Shards(lab, inventory)
 
 
-def test_they_form_in_a_run_that_was_killed_before(shards: Shards) -> None:
+def test_interrupted_bootstrap_resumes(shards: Shards) -> None:
     """The bootstrap replaces the previous cluster only after the data loss is confirmed."""
-    good(shards.play("site", tags="base,backup_store"))
-    confirmation = given_up(shards.play("site"))
-    shards.killed("site", "Make the shards whole", *confirmation)
-    good(shards.play("site"))
-    good(shards.play("verify"))
+    assert_succeeded(shards.play("site", tags="base,backup_store"))
+    confirmation = confirm_data_loss(shards.play("site"))
+    shards.kill_run("site", "Make the shards whole", *confirmation)
+    assert_succeeded(shards.play("site"))
+    assert_succeeded(shards.play("verify"))
     assert shards.zones() == ["a", "b", "c"]
-    unchanged(shards.play("site"))
-    unchanged(shards.play("site", "--check"))
+    assert_unchanged(shards.play("site"))
+    assert_unchanged(shards.play("site", "--check"))
 
 
-def test_a_lost_zone_loses_no_slot_and_the_next_run_spreads_the_primaries(shards: Shards) -> None:
+def test_zone_failure_loses_no_slots_and_deploy_rebalances_primaries(shards: Shards) -> None:
     for number in range(30):
         shards.cli(f"set test:{number} {number}")
     lost = [host for host in MEMBERS if host[-2] == "b"]
     for host in lost:
         shards.lab.stop(host)
-    eventually(lambda: len(shards.leading()) == 3 and "b" not in shards.zones(), 120, "replicas are promoted", pause=1)
+    eventually(
+        lambda: len(shards.primaries()) == 3 and "b" not in shards.zones(), 120, "replicas are promoted", pause=1
+    )
     assert [shards.cli(f"get test:{number}") for number in range(30)] == [str(number) for number in range(30)]
     result = shards.play("verify")
     assert result.returncode == 2
     assert f"{lost[0]} is down" in result.stdout
     for host in lost:
         shards.lab.start(host)
-    good(shards.play("site"))
+    assert_succeeded(shards.play("site"))
     assert shards.zones() == ["a", "b", "c"]
-    good(shards.play("verify"))
-    unchanged(shards.play("site"))
+    assert_succeeded(shards.play("verify"))
+    assert_unchanged(shards.play("site"))
 
 
-def test_a_restart_of_all_and_a_primary_that_leaves_lose_nothing(shards: Shards) -> None:
+def test_rolling_restart_and_primary_removal_lose_no_data(shards: Shards) -> None:
     shards.cli("set test:restart kept")
-    good(shards.play("site", "-e", json.dumps({"redis_settings": {"io-threads": 2}})))
+    assert_succeeded(shards.play("site", "-e", json.dumps({"redis_settings": {"io-threads": 2}})))
     assert {shards.cli("config get io-threads", host).split()[1] for host in MEMBERS} == {"2"}
     assert shards.cli("get test:restart") == "kept"
-    removed = next(host for host in shards.leading() if not host.startswith("data"))
-    good(shards.play("remove", "-e", f"remove_host={removed}"))
+    removed = next(host for host in shards.primaries() if not host.startswith("data"))
+    assert_succeeded(shards.play("remove", "-e", f"remove_host={removed}"))
     assert shards.lab.address(removed) not in shards.cli("cluster nodes")
     assert shards.cli("get test:restart") == "kept"
     shards.lab.run(removed, "rm -rf /var/lib/redis/holdfast")
-    good(shards.play("site"))
-    good(shards.play("verify"))
+    assert_succeeded(shards.play("site"))
+    assert_succeeded(shards.play("verify"))
     assert shards.zones() == ["a", "b", "c"]
 
 
-def piped(lab: RunningLab, commands: Sequence[str]) -> list[str]:
+def run_commands(lab: RunningLab, commands: Sequence[str]) -> list[str]:
     """Run many commands and return their output lines, without the redirection notices."""
     output = lab.run(MEMBERS[0], f"{CLI} -c", "".join(f"{command}\n" for command in commands))
     return [line for line in output.splitlines() if line and not line.startswith("-> ")]
@@ -187,47 +189,47 @@ class Clients(Service):
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
         """Return the combined writes of all primaries."""
-        numbers = piped(self.lab, [f"lrange app:chaos:{run}:{number} 0 -1" for number in range(KEYS)])
+        numbers = run_commands(self.lab, [f"lrange app:chaos:{run}:{number} 0 -1" for number in range(KEYS)])
         return {"all": [int(number) for number in numbers]}
 
 
-def test_a_new_password_while_applications_write(shards: Shards) -> None:
+def test_rotation_while_applications_write(shards: Shards) -> None:
     entry = [{"secret": "redis/app_cache", "path": FILE}]
     files = f"{{{{ {entry} if inventory_hostname in {list(WRITERS)} else [] }}}}"
     options = ["--extra-vars", json.dumps({"rotate_secret": "redis/app_cache", "credentials_files": files})]
-    good(shards.play("site", *options, tags="credentials"))
+    assert_succeeded(shards.play("site", *options, tags="credentials"))
     before = shards.lab.run("app-c1", f"cat {FILE}")
     clients = {host: {"credentials": FILE, "lifetime": lifetime, "timeout": 30} for host, lifetime in WRITERS.items()}
-    with unharmed(Clients(shards.lab), clients, "shards-rotation"):
+    with assert_no_client_errors(Clients(shards.lab), clients, "shards-rotation"):
         result = shards.play("rotate", *options, tags="all")
-    good(result)
+    assert_succeeded(result)
     assert shards.lab.run("app-c1", f"cat {FILE}") != before
-    good(shards.play("verify"))
+    assert_succeeded(shards.play("verify"))
 
 
-def test_newer_packages_and_the_primaries_are_the_last(shards: Shards) -> None:
+def test_upgrade_restarts_primaries_last(shards: Shards) -> None:
     packages = ("redis-server", "redis-tools")
     newer_packages.offer(shards.lab, MEMBERS, packages, "1")
     try:
         shards.cli("set test:upgrade kept")
-        former = set(shards.leading())
-        good(shards.play("upgrade"))
+        former = set(shards.primaries())
+        assert_succeeded(shards.play("upgrade"))
         installed = newer_packages.versions(shards.lab, MEMBERS, packages)
         assert all(version.endswith("+lab1") for versions in installed.values() for version in versions.values()), (
             installed
         )
-        start_order = sorted(MEMBERS, key=shards.started)
+        start_order = sorted(MEMBERS, key=shards.start_time)
         assert set(start_order[3:]) == former, start_order
         assert shards.cli("get test:upgrade") == "kept"
-        good(shards.play("verify"))
+        assert_succeeded(shards.play("verify"))
         assert shards.zones() == ["a", "b", "c"]
-        assert "nothing is newer: no member was touched" in good(shards.play("upgrade"))
+        assert "nothing is newer: no member was touched" in assert_succeeded(shards.play("upgrade"))
     finally:
         newer_packages.withdraw(shards.lab, MEMBERS)
 
 
 #: Commands that create a key of each type, followed by the commands that read them.
-FILLED = [
+WRITE_COMMANDS = [
     *(f"set copied:{number} {number * 7}" for number in range(300)),
     "hset copied:hash a 1 b 2",
     "rpush copied:list x y z",
@@ -235,7 +237,7 @@ FILLED = [
     "zadd copied:sorted 1 first 2 second",
     "xadd copied:stream 1-1 field value",
 ]
-READ = [
+READ_COMMANDS = [
     *(f"get copied:{number}" for number in range(300)),
     "hgetall copied:hash",
     "lrange copied:list 0 -1",
@@ -245,48 +247,48 @@ READ = [
 ]
 
 
-def test_a_copy_brings_every_key_back_onto_members_that_lost_all(shards: Shards) -> None:
+def test_restore_recovers_every_key_on_wiped_members(shards: Shards) -> None:
     """The restore is interrupted and rerun."""
-    piped(shards.lab, FILLED)
-    before = piped(shards.lab, READ)
-    good(shards.play("backup"))
-    first = next(host for host, slots in shards.leading().items() if slots.startswith("0-"))
+    run_commands(shards.lab, WRITE_COMMANDS)
+    before = run_commands(shards.lab, READ_COMMANDS)
+    assert_succeeded(shards.play("backup"))
+    first = next(host for host, slots in shards.primaries().items() if slots.startswith("0-"))
     manifest = json.loads(shards.lab.run(first, "cat /var/lib/holdfast/backup/redis/last.json"))["manifest"]
     slot_ranges = [pair for shard in manifest["figures"]["shards"] for pair in shard["slots"]]
     assert sum(last - begin + 1 for begin, last in slot_ranges) == 16384
-    piped(shards.lab, ["set copied:1 other", "set copied:later other"])
+    run_commands(shards.lab, ["set copied:1 other", "set copied:later other"])
     refused = shards.play("restore", "-e", json.dumps({"redis_cluster_replicas": 2}))
     assert refused.returncode == 2
     assert "this copy has 3 shards, which want 9 members" in refused.stdout
     assert shards.cli("get copied:1") == "other"
     for host in MEMBERS:
-        shards.lab.run(host, EMPTY)
+        shards.lab.run(host, WIPE)
     refused = shards.play("site")
     assert refused.returncode == 2
     assert "copies of an older redis" in refused.stdout, refused.stdout[-3000:]
-    shards.killed("restore", "Swap the data of all members")
-    good(shards.play("restore"))
-    assert piped(shards.lab, READ) == before
+    shards.kill_run("restore", "Swap the data of all members")
+    assert_succeeded(shards.play("restore"))
+    assert run_commands(shards.lab, READ_COMMANDS) == before
     assert shards.cli("exists copied:later") == "0"
     assert shards.zones() == ["a", "b", "c"]
-    good(shards.play("verify"))
-    unchanged(shards.play("site"))
+    assert_succeeded(shards.play("verify"))
+    assert_unchanged(shards.play("site"))
 
 
-def test_without_a_shard_there_is_no_copy(shards: Shards) -> None:
+def test_backup_fails_when_shard_is_down(shards: Shards) -> None:
     lines = [line.split() for line in shards.cli("cluster nodes").splitlines()]
     names = {shards.lab.address(name): name for name in MEMBERS}
-    leader, slots = next(item for item in shards.leading().items() if item[0] != "data-a1" and item[1] != "0-5460")
+    leader, slots = next(item for item in shards.primaries().items() if item[0] != "data-a1" and item[1] != "0-5460")
     id_of = {names[words[1].split(":")[0]]: words[0] for words in lines}
     replicas = [names[words[1].split(":")[0]] for words in lines if words[3] == id_of[leader]]
     for host in (*replicas, leader):
         shards.lab.run(host, "systemctl stop redis-server")
     observer = next(host for host in MEMBERS if host not in (*replicas, leader))
-    eventually(lambda: leader not in shards.leading(observer), 60, f"{leader} is marked as failed")
+    eventually(lambda: leader not in shards.primaries(observer), 60, f"{leader} is marked as failed")
     result = shards.play("backup")
     assert result.returncode == 2
     assert f"no primary that answers has the slots {slots}; a copy without them would be none" in result.stdout
     for host in (*replicas, leader):
         shards.lab.run(host, "systemctl start redis-server")
-    good(shards.play("site"))
-    good(shards.play("verify"))
+    assert_succeeded(shards.play("site"))
+    assert_succeeded(shards.play("verify"))

@@ -24,7 +24,9 @@ for words in [["AUTH", user, password], *commands]:
 """
 
 
-def ask(redis: Redis, port: int, *commands: list[str], user: str = "", host: str = "data-a1") -> list[str]:
+def send_as_application(
+    redis: Redis, port: int, *commands: list[str], user: str = "", host: str = "data-a1"
+) -> list[str]:
     """Send commands as an application in another tier. Returns the first line of each reply, starting with AUTH."""
     name, password = redis.lab.credential("redis/app_cache")
     request = json.dumps([redis.lab.address(host), port, user or name, password, commands])
@@ -32,7 +34,7 @@ def ask(redis: Redis, port: int, *commands: list[str], user: str = "", host: str
 
 
 @pytest.mark.parametrize("host", MEMBERS)
-def test_what_is_secret_is_its_owners_alone(redis: Redis, host: str) -> None:
+def test_secret_files_are_private(redis: Redis, host: str) -> None:
     runtime_files = redis.lab.run(
         host, "stat -c '%a %U %n' /var/lib/redis/holdfast/{server.conf,users.acl} /var/lib/redis/sentinel/*"
     )
@@ -47,38 +49,38 @@ def test_what_is_secret_is_its_owners_alone(redis: Redis, host: str) -> None:
     assert managed_files == "600 redis redis\n600 root root\n"
 
 
-def test_an_application_has_its_own_keys_and_no_other(redis: Redis) -> None:
+def test_application_is_limited_to_its_own_keys(redis: Redis) -> None:
     leader = redis.primary()
     commands = [["SET", "app:test", "1"], ["SET", "other", "1"], ["FLUSHALL"], ["CONFIG", "GET", "masterauth"]]
-    replies = ask(redis, 6379, *commands, host=leader)
+    replies = send_as_application(redis, 6379, *commands, host=leader)
     assert replies[:2] == ["+OK", "+OK"]
     assert all(line.startswith("-NOPERM") for line in replies[2:]), replies
 
 
-def test_an_application_asks_the_sentinels_and_can_do_nothing_there(redis: Redis) -> None:
-    replies = ask(redis, 26379, ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "lab"], user="")
+def test_application_can_query_but_not_control_sentinels(redis: Redis) -> None:
+    replies = send_as_application(redis, 26379, ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "lab"], user="")
     assert replies == ["+OK", "*2"]
-    refused = ask(redis, 26379, ["SENTINEL", "FAILOVER", "lab"], ["SENTINEL", "RESET", "lab"])
+    refused = send_as_application(redis, 26379, ["SENTINEL", "FAILOVER", "lab"], ["SENTINEL", "RESET", "lab"])
     assert refused[0] == "+OK"
     assert refused[1].startswith("-NOPERM")
 
 
-def test_nobody_gets_in_without_a_password_or_in_the_clear(redis: Redis) -> None:
+def test_password_and_tls_are_required(redis: Redis) -> None:
     output = redis.lab.run(
         "data-b1", f"redis-cli --tls --cacert /etc/holdfast/ca.crt -h {redis.lab.address('data-a1')} ping", check=False
     )
     assert "NOAUTH" in output
     plain = redis.lab.run("data-b1", f"timeout 5 redis-cli -h {redis.lab.address('data-a1')} ping 2>&1", check=False)
     assert "PONG" not in plain
-    assert ask(redis, 6379, user="default")[0].startswith("-WRONGPASS")
+    assert send_as_application(redis, 6379, user="default")[0].startswith("-WRONGPASS")
 
 
-def test_the_copies_have_a_timer(redis: Redis) -> None:
+def test_backup_timer_is_active(redis: Redis) -> None:
     substate = redis.lab.run("data-c1", "systemctl show --value -p SubState holdfast-backup-redis.timer").strip()
     assert substate in ("waiting", "running")  # running: its service is active; "elapsed" would never fire again
 
 
-def test_the_first_run_leaves_a_copy_in_each_store(redis: Redis) -> None:
+def test_first_deploy_writes_backup_to_each_store(redis: Redis) -> None:
     reports = [redis.lab.run(host, "cat /var/lib/holdfast/backup/redis/last.json || true") for host in MEMBERS]
     repositories = next(json.loads(text)["repositories"] for text in reports if text)
     assert {name for name, result in repositories.items() if result["id"]} == {"backup-a1", "backup-b1"}

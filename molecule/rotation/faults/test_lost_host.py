@@ -5,15 +5,15 @@
 
 from __future__ import annotations
 
-from molecule.rotation.conftest import APP, OWN, Rotation
+from molecule.rotation.conftest import APP, INTERNAL, Rotation
 from tests.integration.conftest import RunningLab
 
 LOST, MEMBER = "data-b1", "data-a1"
 PKI = "/etc/holdfast/pki/etcd/etcd"
 
 
-def test_what_a_lost_host_knew_is_refused(rotation: Rotation, lab: RunningLab) -> None:
-    before = rotation.known(*OWN, APP)
+def test_secrets_of_compromised_host_are_rejected(rotation: Rotation, lab: RunningLab) -> None:
+    before = rotation.current_credentials(*INTERNAL, APP)
     stolen = lab.run(LOST, f"cat {PKI}.crt {PKI}.key")
 
     def is_certificate_accepted(host: str) -> bool:
@@ -25,11 +25,11 @@ def test_what_a_lost_host_knew_is_refused(rotation: Rotation, lab: RunningLab) -
             "get /x 2>&1; rm $f",
             stolen,
         )
-        return rotation.judged(output, "etcdserver: ", "tls: ")
+        return rotation.is_success(output, "etcdserver: ", "tls: ")
 
     assert is_certificate_accepted(MEMBER)
     with rotation.clients("rotation-lost"):
         result = rotation.rotate("", rotate_lost=LOST)
     assert result.returncode == 0, result.stdout[-3000:]
-    rotation.judge(before, rotation.known(*OWN, APP))
+    rotation.assert_rotated(before, rotation.current_credentials(*INTERNAL, APP))
     assert not is_certificate_accepted(MEMBER)

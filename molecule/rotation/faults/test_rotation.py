@@ -13,55 +13,55 @@ from pathlib import Path
 
 import pytest
 
-from molecule.rotation.conftest import APP, MEMBERS, OWN, Rotation
-from tests.integration.conftest import PROGRAMS, ROOT, RunningLab
+from molecule.rotation.conftest import APP, INTERNAL, MEMBERS, Rotation
+from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 from tests.rotations import JOURNALED, PHASES, PLAYBOOK, Point, within
 
 WRITER = "app-c1"
-EVERY = (*OWN, APP)
+ALL_SECRETS = (*INTERNAL, APP)
 
 
 @pytest.mark.smoke
-def test_every_kind_at_once_while_two_hosts_write(
+def test_all_strategies_rotate_while_two_hosts_write(
     rotation: Rotation, lab: RunningLab, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    before = rotation.known(*EVERY)
+    before = rotation.current_credentials(*ALL_SECRETS)
     with rotation.clients("rotation") as entries:
         started = time.monotonic()
-        result = lab.play(PLAYBOOK, *rotation.options(",".join(EVERY)), "--diff", "-vvv")
+        result = lab.play(PLAYBOOK, *rotation.options(",".join(ALL_SECRETS)), "--diff", "-vvv")
         seconds = time.monotonic() - started
     assert result.returncode == 0, result.stdout[-3000:]
-    after = rotation.known(*EVERY)
-    rotation.judge(before, after)
+    after = rotation.current_credentials(*ALL_SECRETS)
+    rotation.assert_rotated(before, after)
     for _, password in (*before.values(), *after.values()):
         assert password not in result.stdout + result.stderr
     check = lab.play(ROOT / "playbooks/site.yml", "--tags", "etcd,postgresql", "--check")
     assert check.returncode == 0
     assert " changed " not in check.stdout.partition("\nservice ")[0], check.stdout
     with capsys.disabled():
-        print(f"\n{len(EVERY)} credentials in {seconds:.1f} s, {len(entries)} operations, none failed")
+        print(f"\n{len(ALL_SECRETS)} credentials in {seconds:.1f} s, {len(entries)} operations, none failed")
 
 
-def test_killed_it_goes_on(rotation: Rotation) -> None:
+def test_killed_rotation_resumes(rotation: Rotation) -> None:
     """Kill the same rotation three times. Each run resumes where the previous one stopped."""
-    before = rotation.known(*EVERY)
+    before = rotation.current_credentials(*ALL_SECRETS)
     with rotation.clients("rotation-killed"):
         for phase, task in (
             ("added", "Finish"),
             ("switched", "Apply the configuration"),
             ("retired", "Accept what is"),
         ):
-            rotation.killed(",".join(EVERY), within(phase, task), after=0.5)
-        result = rotation.rotate(",".join(EVERY))
+            rotation.killed(",".join(ALL_SECRETS), within(phase, task), after=0.5)
+        result = rotation.rotate(",".join(ALL_SECRETS))
     assert result.returncode == 0, result.stdout[-3000:]
-    rotation.judge(before, rotation.known(*EVERY))
+    rotation.assert_rotated(before, rotation.current_credentials(*ALL_SECRETS))
 
 
 def test_a_second_controller_is_refused(rotation: Rotation, lab: RunningLab, tmp_path: Path) -> None:
     """The backend refuses a second controller that shares it. The hosts refuse one that has its own secrets."""
     secret, copy = "postgresql/rewind", tmp_path / "secrets"
     shutil.copytree(lab.lab.home / "secrets", copy)
-    argv: list[str | Path] = [PROGRAMS / "ansible-playbook", "-i", lab.inventory, PLAYBOOK]
+    argv: list[str | Path] = [BIN_DIRECTORY / "ansible-playbook", "-i", lab.inventory, PLAYBOOK]
     with subprocess.Popen(
         [*argv, *rotation.options(secret)], cwd=ROOT, env=lab.environment(), stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
@@ -79,7 +79,7 @@ def test_a_second_controller_is_refused(rotation: Rotation, lab: RunningLab, tmp
 
 
 @pytest.mark.full
-def test_the_old_user_is_waited_for(rotation: Rotation, lab: RunningLab) -> None:
+def test_rotation_waits_for_sessions_of_old_user(rotation: Rotation, lab: RunningLab) -> None:
     """An application that keeps its connection stops the rotation at a safe point, where it can be aborted."""
     user, password = lab.credential(APP)
     target = f"host=postgresql.lab.internal port=5000 dbname=app user={user} sslmode=require connect_timeout=10"
@@ -109,26 +109,26 @@ def test_the_old_user_is_waited_for(rotation: Rotation, lab: RunningLab) -> None
 
 
 @pytest.mark.full
-def test_aborted_after_each_phase_the_old_values_are_back(rotation: Rotation) -> None:
+def test_abort_after_each_phase_restores_old_values(rotation: Rotation) -> None:
     with rotation.clients("rotation-aborted"):
         # Rollback is impossible once the last phase is entered, so the last point is the end of the previous phase.
         for point in (*(f"Enter {phase}" for phase in PHASES[:-1]), f"Finish {PHASES[-2]}"):
-            before = rotation.known(*EVERY)
-            rotation.killed(",".join(EVERY), point)
-            result = rotation.rotate(",".join(EVERY), rotate_abort=True)
+            before = rotation.current_credentials(*ALL_SECRETS)
+            rotation.killed(",".join(ALL_SECRETS), point)
+            result = rotation.rotate(",".join(ALL_SECRETS), rotate_abort=True)
             assert result.returncode == 0, f"at '{point}': {result.stdout[-3000:]}"
-            assert rotation.known(*EVERY) == before, point
+            assert rotation.current_credentials(*ALL_SECRETS) == before, point
             for secret, credential in before.items():
-                assert rotation.gets_in("data-a1", secret, *credential), f"{secret} at '{point}'"
-    rotation.killed(",".join(EVERY), within("retired", "Make sure that the old values"))
-    result = rotation.rotate(",".join(EVERY), rotate_abort=True)
+                assert rotation.can_log_in("data-a1", secret, *credential), f"{secret} at '{point}'"
+    rotation.killed(",".join(ALL_SECRETS), within("retired", "Make sure that the old values"))
+    result = rotation.rotate(",".join(ALL_SECRETS), rotate_abort=True)
     assert result.returncode != 0
     assert "the old value is refused already" in result.stdout
-    assert rotation.rotate(",".join(EVERY)).returncode == 0
+    assert rotation.rotate(",".join(ALL_SECRETS)).returncode == 0
 
 
 # Prints the local etcd member's response to a token that is signed with the key from stdin.
-SIGNED = """
+SIGNED_TOKEN_SCRIPT = """
 import base64, hmac, json, socket, ssl, sys, time, urllib.error, urllib.request
 def part(data):
     return base64.urlsafe_b64encode(data).rstrip(b"=")
@@ -147,7 +147,7 @@ except urllib.error.HTTPError as error:
 
 
 @pytest.mark.full
-def test_another_key_of_etcds_logins(rotation: Rotation, lab: RunningLab) -> None:
+def test_etcd_token_key_rotation(rotation: Rotation, lab: RunningLab) -> None:
     """Members restart, and have different keys in the meantime. Killing the run prolongs that period."""
     secret = "etcd/token"
     old = lab.secret(secret)
@@ -158,7 +158,7 @@ def test_another_key_of_etcds_logins(rotation: Rotation, lab: RunningLab) -> Non
     new = lab.secret(secret)
     for host in MEMBERS:
         for key, expected in ((new, "auth store is old"), (old, "invalid auth token")):
-            output = lab.run(host, f"python3 -c '{SIGNED}'", key)
+            output = lab.run(host, f"python3 -c '{SIGNED_TOKEN_SCRIPT}'", key)
             assert expected in output, output
     assert lab.play(ROOT / "playbooks/verify.yml").returncode == 0
 
@@ -179,22 +179,22 @@ BETWEEN = [
 ]
 
 
-SINGLE = [path for path in OWN if not OWN[path][1]]
-PAIRED = [path for path in OWN if OWN[path][1]]
+SINGLE = [path for path in INTERNAL if not INTERNAL[path][1]]
+PAIRED = [path for path in INTERNAL if INTERNAL[path][1]]
 
 
 @pytest.mark.full
 @pytest.mark.parametrize(
     ("secrets", "points"),
     [
-        pytest.param(EVERY, [(within(*point), after) for point in BETWEEN for after in (0.0, 0.7)], id="between"),
-        pytest.param(EVERY, [(point, after) for point in JOURNALED for after in (0.0, 0.7)], id="journaled"),
+        pytest.param(ALL_SECRETS, [(within(*point), after) for point in BETWEEN for after in (0.0, 0.7)], id="between"),
+        pytest.param(ALL_SECRETS, [(point, after) for point in JOURNALED for after in (0.0, 0.7)], id="journaled"),
         pytest.param([APP], [(point, 0.4) for point in JOURNALED], id="application"),
         pytest.param(PAIRED, [(point, 0.4) for point in JOURNALED], id="alternate"),
         pytest.param(SINGLE, [(point, 0.4) for point in JOURNALED], id="replace"),
     ],
 )
-def test_killed_anywhere(
+def test_rotation_survives_kill_at_any_point(
     rotation: Rotation,
     secrets: Sequence[str],
     points: Sequence[tuple[Point, float]],
@@ -207,12 +207,12 @@ def test_killed_anywhere(
     named = ",".join(secrets)
     assert rotation.rotate(named).returncode == 0
     baseline = rotation.state()
-    before = rotation.known(*secrets)
+    before = rotation.current_credentials(*secrets)
     started = time.monotonic()
     with rotation.clients("rotation-killed"):
-        kills = rotation.killed_along(named, points)
+        kills = rotation.kill_at_each(named, points)
     with capsys.disabled():
         print(f"\n{len(secrets)} credentials: killed {kills} times in {time.monotonic() - started:.0f} s")
-    rotation.judge(before, rotation.known(*secrets))
+    rotation.assert_rotated(before, rotation.current_credentials(*secrets))
     assert rotation.rotate(named).returncode == 0
     assert rotation.state() == baseline

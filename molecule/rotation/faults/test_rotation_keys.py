@@ -24,7 +24,7 @@ STORES = ("backup-a1", "backup-b1")
 MEMBER = "data-b1"
 STOP = "/run/holdfast-test-stop"
 # sshd closes its port briefly when it reloads, and a busy machine responds slowly.
-PATIENT = ("-o", "ConnectionAttempts=3", "-o", "ConnectTimeout=60")
+RETRY_OPTIONS = ("-o", "ConnectionAttempts=3", "-o", "ConnectTimeout=60")
 # Logs in to both backup stores in a loop, as etcd backups do. Prints each rejection and the number of logins.
 LOGINS = f"""
 rm -f {STOP}; count=0
@@ -37,7 +37,7 @@ echo $count logins
 
 
 @contextmanager
-def logging_in(lab: RunningLab) -> Iterator[list[str]]:
+def backup_store_logins(lab: RunningLab) -> Iterator[list[str]]:
     """Log in to the backup stores continuously from a member. On exit, the yielded list contains the output."""
     output: list[str] = []
     argv = ["docker", "exec", str(lab.containers[MEMBER].name), "bash", "-c", LOGINS]
@@ -50,12 +50,12 @@ def logging_in(lab: RunningLab) -> Iterator[list[str]]:
 
 
 @pytest.mark.full
-def test_another_key_of_the_stores(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
+def test_backup_store_host_key_rotation(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
     before = lab.secret("backup_store/host_key")
     failed = "psql -XAtc 'SELECT failed_count FROM pg_stat_archiver'"
     host = leader(lab)
     refused = as_postgres(lab, host, failed)
-    with logging_in(lab) as output:
+    with backup_store_logins(lab) as output:
         result = rotate(lab, "backup_store/host_key")
     assert result.returncode == 0, result.stdout[-3000:]
     assert output[-1].endswith("logins"), output
@@ -70,7 +70,7 @@ def test_another_key_of_the_stores(lab: RunningLab, capsys: pytest.CaptureFixtur
         print(f"\n{output[-1]} to the backup stores, none rejected")
 
 
-def shown_keys(lab: RunningLab, host: str) -> set[str]:
+def offered_keys(lab: RunningLab, host: str) -> set[str]:
     """Return the host keys that a host offers, one of each type."""
     argv = ["ssh-keyscan", "-T", "20", lab.address(host)]
     process = subprocess.run(argv, capture_output=True, text=True, check=True)
@@ -78,7 +78,7 @@ def shown_keys(lab: RunningLab, host: str) -> set[str]:
 
 
 @contextmanager
-def administering(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
+def admin_logins(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
     """Log in to all hosts in turn, with new connections and the controller's known_hosts.
 
     On exit, the yielded list contains the errors, followed by the number of logins.
@@ -91,7 +91,7 @@ def administering(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
         while not stop.is_set():
             for host in hosts:
                 command = lab.lab.ssh_command(lab.address(host))
-                argv = [command[0], *PATIENT, *command[1:], "true"]
+                argv = [command[0], *RETRY_OPTIONS, *command[1:], "true"]
                 process = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
                 output.extend([f"{host}: {process.stderr}"] if process.returncode else [])
                 count += 1
@@ -108,17 +108,17 @@ def administering(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
 
 
 @pytest.mark.full
-def test_other_keys_of_the_hosts(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
+def test_ssh_host_key_rotation(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
     """Host key verification succeeds for every login, both by the run itself and by a concurrent administrator."""
     hosts = sorted(lab.containers.keys() - {"router"})
-    before = {host: shown_keys(lab, host) for host in hosts}
+    before = {host: offered_keys(lab, host) for host in hosts}
     known_hosts = lab.lab.home / "known_hosts"
-    with administering(lab, hosts) as output:
+    with admin_logins(lab, hosts) as output:
         result = rotate(lab, "base/ssh_host_keys")
     assert result.returncode == 0, result.stdout[-3000:]
     assert len(output) == 1, output
     for host in hosts:
-        after = shown_keys(lab, host)
+        after = offered_keys(lab, host)
         assert after, host
         assert not after & before[host], f"{host} offers an old key"
         assert all(key in known_hosts.read_text() for key in after)
@@ -133,7 +133,7 @@ def test_other_keys_of_the_hosts(lab: RunningLab, capsys: pytest.CaptureFixture[
 
 
 @pytest.mark.full
-def test_another_key_to_log_in_with(lab: RunningLab, tmp_path: Path) -> None:
+def test_deploy_key_rotation(lab: RunningLab, tmp_path: Path) -> None:
     """The run logs in with the key that it rotates. The initial key was installed when the host was provisioned."""
     file, authorized_keys = tmp_path / "key", "/home/deploy/.ssh/authorized_keys"
     options = ["-e", "base_deploy_user=deploy", "-e", f"base_deploy_key_file={file}"]
@@ -144,32 +144,32 @@ def test_another_key_to_log_in_with(lab: RunningLab, tmp_path: Path) -> None:
     shutil.copy(file, old)
     public = subprocess.run(["ssh-keygen", "-y", "-f", old], capture_output=True, text=True, check=True).stdout
     lab.run(MEMBER, f"cat >> {authorized_keys}", stdin=public)
-    assert all(gets_in(lab, host, old) for host in (MEMBER, "app-c1"))
+    assert all(can_log_in(lab, host, old) for host in (MEMBER, "app-c1"))
     result = rotate(lab, "base/deploy_key", *options, "-e", f"ansible_ssh_private_key_file={file}")
     assert result.returncode == 0, result.stdout[-3000:]
     assert file.read_text() != old.read_text()
     for host in (MEMBER, "app-c1"):
-        assert gets_in(lab, host, file), host
-        assert not gets_in(lab, host, old), host
+        assert can_log_in(lab, host, file), host
+        assert not can_log_in(lab, host, old), host
     assert public.split()[1] not in lab.run(MEMBER, f"cat {authorized_keys}")
     # If the site stops using the deploy key, that key is removed and the provisioning key remains.
     disabled = lab.play(ROOT / "playbooks/site.yml", "--tags", "base")
     assert disabled.returncode == 0, disabled.stdout[-3000:]
-    assert not gets_in(lab, MEMBER, file)
+    assert not can_log_in(lab, MEMBER, file)
 
 
-def gets_in(lab: RunningLab, host: str, key: Path) -> bool:
+def can_log_in(lab: RunningLab, host: str, key: Path) -> bool:
     """Return whether a login with only this key succeeds."""
     settings = ("IdentitiesOnly=yes", "BatchMode=yes", f"UserKnownHostsFile={lab.lab.home / 'known_hosts'}")
     options = [part for setting in settings for part in ("-o", setting)]
-    argv = ["ssh", "-F", "none", "-i", str(key), *PATIENT, *options, f"deploy@{lab.address(host)}", "true"]
+    argv = ["ssh", "-F", "none", "-i", str(key), *RETRY_OPTIONS, *options, f"deploy@{lab.address(host)}", "true"]
     process = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     assert process.returncode == 0 or "Permission denied" in process.stderr, process.stderr
     return process.returncode == 0
 
 
 @pytest.mark.full
-def test_another_passphrase_of_the_copies(lab: RunningLab) -> None:
+def test_etcd_backup_passphrase_rotation(lab: RunningLab) -> None:
     """Earlier backups are readable with the new passphrase, and the old passphrase no longer works."""
     secret, settings = "etcd/backup", "/etc/holdfast/backup/etcd"
     old = lab.secret(secret)
@@ -190,7 +190,7 @@ def test_another_passphrase_of_the_copies(lab: RunningLab) -> None:
 
 
 @pytest.mark.full
-def test_another_passphrase_of_the_databases_copies(lab: RunningLab) -> None:
+def test_postgresql_backup_passphrase_rotation(lab: RunningLab) -> None:
     """Writes and WAL archiving continue throughout. Earlier backups are readable with the new passphrase."""
     secret, info = "postgresql/backup", "pgbackrest --stanza=lab --output=json info"
     failures = "psql -XAtqc 'SELECT failed_count FROM pg_stat_archiver'"

@@ -26,11 +26,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.certificate
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_certificates
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
+from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.ledger import Entry
 from tests.chaos.services.postgresql import PostgreSQL
-from tests.chaos.unharmed import unharmed
 from tests.integration.conftest import ROOT, RunningLab
-from tests.rotations import PLAYBOOK, asked, rotate
+from tests.rotations import PLAYBOOK, rotate, rotation_options
 
 APP, PKI = "app-c1", "/etc/holdfast/pki"
 MEMBERS = ("data-a1", "data-b1", "data-c1")
@@ -73,14 +73,14 @@ print(json.dumps([cursor.fetchone()[0], ask(etcd) == before, patroni.recv(100).d
 """
 
 
-def held(lab: RunningLab) -> dict[str, Secret]:
+def read_ca_secrets(lab: RunningLab) -> dict[str, Secret]:
     """Return the parts of the CA from the lab's secrets backend."""
     loader = DataLoader()
     loader.set_vault_secrets([("default", VaultSecret((lab.lab.home / "vault-password").read_bytes().strip()))])
     return dict(VaultFiles(lab.lab.home / "secrets", Passwords(loader)).read(site_ca.OWNER))
 
 
-def age(lab: RunningLab, host: str, service: str) -> None:
+def age_certificate(lab: RunningLab, host: str, service: str) -> None:
     """Replace a host's certificate with one that has passed two thirds of its lifetime."""
     directory = f"{PKI}/{service}"
     request = lab.run(
@@ -95,7 +95,7 @@ def age(lab: RunningLab, host: str, service: str) -> None:
         addresses=[lab.address(host)],
         lifetime="90d",
     )
-    authority = site_ca.authority_of(held(lab))
+    authority = site_ca.authority_of(read_ca_secrets(lab))
     assert authority
     now = datetime.now(UTC)
     fresh, issuer = x509.load_pem_x509_certificates(pki.sign(request, authority, plan.wanted[service], now).encode())
@@ -115,7 +115,7 @@ def age(lab: RunningLab, host: str, service: str) -> None:
     lab.run(host, f"cat > {directory}/{service}.crt", chain.decode())
 
 
-def serials(lab: RunningLab) -> dict[tuple[str, int], str]:
+def served_serials(lab: RunningLab) -> dict[tuple[str, int], str]:
     """Return the serial number served on each port of each member, using a handshake from another member."""
     served = {}
     for number, host in enumerate(MEMBERS):
@@ -127,7 +127,7 @@ def serials(lab: RunningLab) -> dict[tuple[str, int], str]:
     return served
 
 
-def issued(lab: RunningLab) -> dict[tuple[str, int], str]:
+def installed_serials(lab: RunningLab) -> dict[tuple[str, int], str]:
     """Return the serial number of the certificate on disk for each host and port."""
     return {
         (host, port): lab.run(host, f"openssl x509 -noout -serial -in {PKI}/{service}/{service}.crt").strip().lower()
@@ -137,7 +137,7 @@ def issued(lab: RunningLab) -> dict[tuple[str, int], str]:
 
 
 @contextmanager
-def holding(lab: RunningLab, host: str, to: str) -> Iterator[None]:
+def open_connections(lab: RunningLab, host: str, to: str) -> Iterator[None]:
     """Keep connections open during the block, and assert that they still work afterward."""
     user, password = lab.credential("postgresql/app_rw")
     sql = {"host": "postgresql.lab.internal", "port": 5000, "dbname": "app", "user": user, "password": password}
@@ -164,7 +164,7 @@ def writing(lab: RunningLab, name: str) -> AbstractContextManager[list[Entry]]:
     service = PostgreSQL(lab)
     # A delay on a busy machine is not a failure.
     connection = {**service.prepare(APP, name)["connection"], "connect_timeout": 30, "tcp_user_timeout": 30000}
-    return unharmed(service, {APP: {"connection": connection, "lifetime": LIFETIME}}, name)
+    return assert_no_client_errors(service, {APP: {"connection": connection, "lifetime": LIFETIME}}, name)
 
 
 def roots(lab: RunningLab) -> set[tuple[str, ...]]:
@@ -179,46 +179,46 @@ def roots(lab: RunningLab) -> set[tuple[str, ...]]:
     return bundles
 
 
-def assert_whole(lab: RunningLab) -> None:
+def assert_healthy(lab: RunningLab) -> None:
     """Assert that the site is healthy and converged, trusts one root, and has no leftovers from a rotation."""
     verified = lab.play(ROOT / "playbooks/verify.yml")
     assert verified.returncode == 0, verified.stdout[-3000:]
     again = lab.play(ROOT / "playbooks/site.yml", "--check")
     assert again.returncode == 0
     assert " changed " not in again.stdout.partition("\nservice ")[0], again.stdout
-    parts = held(lab)
+    parts = read_ca_secrets(lab)
     assert all(secret.versions() == [secret.current] and secret.journal is None for secret in parts.values())
     body = parts["root_certificate"].current.partition("-----BEGIN CERTIFICATE-----\n")[2].partition("-----END")[0]
     assert roots(lab) == {(body,)}
-    assert serials(lab) == issued(lab)
+    assert served_serials(lab) == installed_serials(lab)
 
 
 @pytest.mark.full
-def test_old_certificates_get_successors_and_no_connection_drops(lab: RunningLab) -> None:
+def test_due_certificates_are_renewed_without_dropping_connections(lab: RunningLab) -> None:
     for host in MEMBERS:
         for service in ("etcd", "postgresql"):
-            age(lab, host, service)
-    before = issued(lab)
-    with holding(lab, "data-c1", "data-a1"):
+            age_certificate(lab, host, service)
+    before = installed_serials(lab)
+    with open_connections(lab, "data-c1", "data-a1"):
         result = lab.make("rotate", "DUE=1")
         assert result.returncode == 0, result.stdout[-3000:]
-        after = serials(lab)
-    assert after == issued(lab)
+        after = served_serials(lab)
+    assert after == installed_serials(lab)
     assert not set(after.values()) & set(before.values())
 
 
 @pytest.mark.full
-def test_another_ca_while_the_application_writes(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
-    before = held(lab)
+def test_ca_rotation_while_application_writes(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
+    before = read_ca_secrets(lab)
     old = before["root_certificate"].current
     with writing(lab, "rotation-ca"):
         started = time.monotonic()
         result = rotate(lab, "pki/ca")
         seconds = time.monotonic() - started
     assert result.returncode == 0, result.stdout[-3000:]
-    after = held(lab)
+    after = read_ca_secrets(lab)
     assert not {secret.current for secret in before.values()} & {secret.current for secret in after.values()}
-    assert_whole(lab)
+    assert_healthy(lab)
     lab.run("data-b1", "cat > /tmp/old.pem", old)
     refused = lab.run(
         "data-b1",
@@ -230,45 +230,45 @@ def test_another_ca_while_the_application_writes(lab: RunningLab, capsys: pytest
 
 
 @pytest.mark.full
-def test_a_new_intermediate_is_no_news_for_clients(lab: RunningLab) -> None:
-    trusted, before = roots(lab), held(lab)
+def test_intermediate_rotation_does_not_affect_clients(lab: RunningLab) -> None:
+    trusted, before = roots(lab), read_ca_secrets(lab)
     with writing(lab, "rotation-intermediate"):
         result = rotate(lab, "pki/intermediate")
     assert result.returncode == 0, result.stdout[-3000:]
-    after = held(lab)
+    after = read_ca_secrets(lab)
     assert roots(lab) == trusted
     assert after["root_key"].current == before["root_key"].current
     assert after["intermediate_key"].current != before["intermediate_key"].current
-    assert_whole(lab)
+    assert_healthy(lab)
 
 
 @pytest.mark.full
-def test_killed_anywhere_it_goes_on(lab: RunningLab) -> None:
-    before = held(lab)["root_certificate"].current
+def test_killed_ca_rotation_resumes(lab: RunningLab) -> None:
+    before = read_ca_secrets(lab)["root_certificate"].current
     with writing(lab, "rotation-ca-killed"):
         for point in ("Run the member", "Finish switched", "Enter retired"):
-            lab.killed(PLAYBOOK, *asked("pki/ca"), when=point)
+            lab.play_and_kill(PLAYBOOK, *rotation_options("pki/ca"), when=point)
         result = rotate(lab, "pki/ca")
         assert result.returncode == 0, result.stdout[-3000:]
-    assert held(lab)["root_certificate"].current != before
-    assert_whole(lab)
+    assert read_ca_secrets(lab)["root_certificate"].current != before
+    assert_healthy(lab)
 
 
 @pytest.mark.full
 @pytest.mark.parametrize("point", ["Enter verified", "Enter drained"])
-def test_an_abort_goes_back(lab: RunningLab, point: str) -> None:
-    before = held(lab)
+def test_abort_rolls_back_ca_rotation(lab: RunningLab, point: str) -> None:
+    before = read_ca_secrets(lab)
     with writing(lab, "rotation-ca-aborted"):
-        lab.killed(PLAYBOOK, *asked("pki/ca"), when=point)
+        lab.play_and_kill(PLAYBOOK, *rotation_options("pki/ca"), when=point)
         result = rotate(lab, "pki/ca", rotate_abort=True)
         assert result.returncode == 0, result.stdout[-3000:]
-    after = held(lab)
+    after = read_ca_secrets(lab)
     assert all(after[name].current == before[name].current for name in before)
-    assert_whole(lab)
+    assert_healthy(lab)
 
 
 @pytest.mark.full
-def test_other_keys_between_services_and_backup_stores(lab: RunningLab) -> None:
+def test_backup_ssh_key_rotation(lab: RunningLab) -> None:
     """The run itself tests the new and the old keys, from every member against every backup store."""
     paths = ["etcd/backup_ssh", "postgresql/backup_ssh"]
     before = [lab.secret(path) for path in paths]

@@ -16,11 +16,18 @@ from pathlib import Path
 
 import pytest
 
-from tests.integration.conftest import PROGRAMS, RunningLab
-from tests.typed import ROOT, RUNBOOKS, only_named, resolved, shown, typed
+from tests.documented_commands import (
+    ROOT,
+    RUNBOOKS,
+    is_only_mentioned,
+    page_commands,
+    playbook_command,
+    resolve_command,
+)
+from tests.integration.conftest import BIN_DIRECTORY, RunningLab
 
 #: Skipped: commands that are specific to the lab or need a user-supplied file.
-ELSEWHERE = ("lab", "mirror", "secrets import")
+SKIPPED_COMMANDS = ("lab", "mirror", "secrets import")
 READ_ONLY = {"assess", "backup list", "check", "connect", "evidence", "secrets list", "status", "verify"}
 #: Expected to fail: the docs show these with their error, and there is no rotation in progress to abort.
 REFUSED = ("base_ssh_root=maybe", "postgresql_leader_port=70000", "--abort")
@@ -30,29 +37,31 @@ COMMANDS = sorted(
     {
         tuple(words)
         for page in RUNBOOKS
-        for called, *words in typed(page)
+        for called, *words in page_commands(page)
         if called == "holdfast"
         and "--site" not in words
-        and not resolved(words)[0].startswith(ELSEWHERE)
-        and not only_named(words)
+        and not resolve_command(words)[0].startswith(SKIPPED_COMMANDS)
+        and not is_only_mentioned(words)
     }
 )
 #: One instance of each command; the others differ only in their targets.
-TARGETS = {(resolved(list(words))[0], "--abort" in words, "kubernetes" in " ".join(words)): words for words in COMMANDS}
+TARGETS = {
+    (resolve_command(list(words))[0], "--abort" in words, "kubernetes" in " ".join(words)): words for words in COMMANDS
+}
 CASES = [(way, words) for words in TARGETS.values() for way in ("checkout", "installed")]
 
 
 @pytest.fixture(scope="module")
 def services(lab: RunningLab) -> set[str]:
     """The site's non-empty inventory groups."""
-    return {name for name, hosts in lab.evaluated("groups").items() if hosts}
+    return {name for name, hosts in lab.evaluate("groups").items() if hosts}
 
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A directory with the collection archive installed as described in docs/first-site-playbooks.md."""
     directory = tmp_path_factory.mktemp("installed")
-    galaxy = [str(PROGRAMS / "ansible-galaxy"), "collection"]
+    galaxy = [str(BIN_DIRECTORY / "ansible-galaxy"), "collection"]
     subprocess.run([*galaxy, "build", ROOT, "--output-path", directory], check=True, capture_output=True)
     (archive,) = directory.glob("*.tar.gz")
     # --force is needed because the checkout also provides this collection.
@@ -67,9 +76,9 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return directory
 
 
-def here(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[str]:
+def adapt_command(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[str]:
     """Adapt a command to this site, adding check mode if it would change anything."""
-    name, command, arguments = resolved(list(words))
+    name, command, arguments = resolve_command(list(words))
     parameters = command.make_context(name, [*arguments]).params
     tags = re.findall(r"--tags (\S+)", " ".join(words))
     named = [text for text in (parameters.get("service"), parameters.get("secret"), *tags) if text]
@@ -88,15 +97,15 @@ def here(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[st
 
 @pytest.mark.full
 @pytest.mark.parametrize(("way", "words"), CASES, ids=lambda part: part if isinstance(part, str) else " ".join(part))
-def test_a_command_of_the_runbooks(
+def test_runbook_command(
     way: str, words: tuple[str, ...], lab: RunningLab, services: set[str], installed: Path
 ) -> None:
-    command = ["--yes", "-i", str(lab.inventory), *here(words, services, set(lab.containers))]
+    command = ["--yes", "-i", str(lab.inventory), *adapt_command(words, services, set(lab.containers))]
     if way == "checkout":
-        result = lab.command(PROGRAMS / "holdfast", *command)
+        result = lab.command(BIN_DIRECTORY / "holdfast", *command)
     else:
         result = subprocess.run(
-            [PROGRAMS / "ansible-playbook", *shlex.split(shown(command))[1:]],
+            [BIN_DIRECTORY / "ansible-playbook", *shlex.split(playbook_command(command))[1:]],
             cwd=installed,
             env=lab.environment(ANSIBLE_CONFIG=str(installed / "ansible.cfg"), ANSIBLE_COLLECTIONS_PATH=str(installed)),
             stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, timeout=900,

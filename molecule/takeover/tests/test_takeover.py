@@ -11,7 +11,7 @@ from tests.chaos.services.postgresql import PostgreSQL
 from tests.chaos.services.redis import Redis
 from tests.integration.conftest import RunningLab
 from tests.released import start_times, state_file
-from tests.runs import good
+from tests.runs import assert_succeeded
 
 
 def test_upgrade_restarts_no_database(lab: RunningLab) -> None:
@@ -25,4 +25,4 @@ def test_postgresql_and_redis_keep_their_data(lab: RunningLab) -> None:
 
 
 def test_audit_log_of_the_release_verifies(lab: RunningLab) -> None:
-    assert "backup" in good(lab.make("evidence", "LAST=50"))
+    assert "backup" in assert_succeeded(lab.make("evidence", "LAST=50"))

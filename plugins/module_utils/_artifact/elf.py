@@ -18,14 +18,14 @@ HEADER = 20
 """Number of header bytes needed to detect the architecture."""
 
 
-def of_machine(machine: str) -> str:
+def host_architecture(machine: str) -> str:
     """Return the architecture for a `platform.machine()` value. Raises Failed if it is unsupported."""
     if machine not in KERNEL:
         raise Failed(f"unsupported host architecture {machine}; artifacts exist for {', '.join(sorted(KERNEL))}")
     return KERNEL[machine]
 
 
-def told(header: bytes) -> str:
+def parse_header(header: bytes) -> str:
     """Return amd64, arm64, or a description of the unsupported target. header: the first HEADER bytes."""
     if len(header) < HEADER or header[:4] != b"\x7fELF":
         return "a non-Linux platform (not an ELF binary)"
@@ -37,4 +37,4 @@ def told(header: bytes) -> str:
 def architecture(path: Path) -> str:
     """Return the architecture of a binary; see parse_header(). Raises OSError."""
     with path.open("rb") as file:
-        return told(file.read(HEADER))
+        return parse_header(file.read(HEADER))

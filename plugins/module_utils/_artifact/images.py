@@ -26,7 +26,7 @@ PINNED = "io.cri-containerd.pinned"
 """The label that exempts an image from kubelet garbage collection, because no registry may be available to pull it
 again (containerd, internal/cri/labels)."""
 HOSTS = "/etc/containerd/certs.d"
-SEEN = 30
+IMPORT_TIMEOUT = 30
 """Seconds to wait for the CRI plugin to register an imported image."""
 
 
@@ -46,7 +46,7 @@ class Image:
     digest: str = ""
 
 
-def wanted(entries: Sequence[Mapping[str, Any]], architecture: str) -> list[Image]:
+def from_payload(entries: Sequence[Mapping[str, Any]], architecture: str) -> list[Image]:
     """Parse the controller's payload: {name, reference, digest, offers by architecture} per image."""
     return [
         Image(
@@ -70,7 +70,7 @@ def superseded(shown: str, images: Sequence[Image]) -> list[str]:
     return [reference for reference in pinned if reference.rpartition(":")[0] in names and reference not in required]
 
 
-def found() -> dict[str, str] | None:
+def list_installed() -> dict[str, str] | None:
     """Return containerd's images in the format of `parse`, or None if containerd is not running."""
     try:
         result = run([*CTR, "images", "ls"], timeout=60, check=False)
@@ -79,19 +79,19 @@ def found() -> dict[str, str] | None:
     return None if result.status else parse(result.out)
 
 
-def lacking(images: Sequence[Image], has: Mapping[str, str] | None) -> list[Image]:
+def find_missing(images: Sequence[Image], has: Mapping[str, str] | None) -> list[Image]:
     """Return the images that are missing from containerd or whose contents differ."""
     has = has or {}
-    return [image for image in images if not _there(image, has)]
+    return [image for image in images if not _is_present(image, has)]
 
 
-def _there(image: Image, has: Mapping[str, str]) -> bool:
+def _is_present(image: Image, has: Mapping[str, str]) -> bool:
     manifest = has.get(image.reference)
     matches = image.digest in ("", manifest) and (not image.id or has.get(image.id) == manifest)
     return manifest is not None and matches
 
 
-def insist(images: Sequence[Image], architecture: str, *, pull: bool) -> None:
+def require_available(images: Sequence[Image], architecture: str, *, pull: bool) -> None:
     """Raise Failed if one of the images can be neither imported nor pulled."""
     unavailable = [image for image in images if not image.sha256]
     if unavailable and not pull:
@@ -102,7 +102,7 @@ def insist(images: Sequence[Image], architecture: str, *, pull: bool) -> None:
         )
 
 
-def bring(images: Sequence[Image], files: Mapping[str, str]) -> None:
+def install(images: Sequence[Image], files: Mapping[str, str]) -> None:
     """Verify all archives, then import them. Pull the images that have no archive in the mirror.
 
     Imported images are pinned against kubelet garbage collection until another version replaces them.
@@ -120,7 +120,7 @@ def bring(images: Sequence[Image], files: Mapping[str, str]) -> None:
                 _pull(image)
     for reference in superseded(run([*CTR, "images", "ls"]).out, images):
         run([*CTR, "images", "label", reference, f"{PINNED}="])
-    if missing := until(lambda: [image.reference for image in lacking(images, found())], SEEN):
+    if missing := until(lambda: [image.reference for image in find_missing(images, list_installed())], IMPORT_TIMEOUT):
         raise Failed(
             f"{', '.join(missing)}: imported, but containerd does not list the image ID that the mirror records"
         )
@@ -142,7 +142,7 @@ def _archive(image: Image, files: Mapping[str, str], directory: str) -> Path:
     try:
         if not location.startswith("/"):
             archive = Path(directory, image.sha256)
-            with versions.opened(location) as source, archive.open("wb") as copy:
+            with versions.open_archive(location) as source, archive.open("wb") as copy:
                 shutil.copyfileobj(source, copy, versions.CHUNK)
         actual, _ = hash_file(archive)
     except OSError as error:

@@ -50,7 +50,7 @@ class Offer:
 
 
 @dataclass(frozen=True)
-class Wanted:
+class ArtifactSpec:
     """An artifact version to activate. `offers` are keyed by architecture, with the preferred offer first."""
 
     name: str
@@ -60,7 +60,7 @@ class Wanted:
     offers: Mapping[str, Sequence[Offer]]
 
     @classmethod
-    def of(cls, entry: Mapping[str, Any]) -> Wanted:
+    def from_payload(cls, entry: Mapping[str, Any]) -> ArtifactSpec:
         """Parse an entry of the controller's payload."""
         offers = {name: [Offer(**offer) for offer in candidates] for name, candidates in entry["offers"].items()}
         directory = Path(entry["directory"])
@@ -71,7 +71,7 @@ class Wanted:
 class Step:
     """The planned changes for one artifact. `before` is the active version, or empty."""
 
-    wanted: Wanted
+    wanted: ArtifactSpec
     target: Path
     offer: Offer
     fetch: bool
@@ -84,7 +84,7 @@ class Step:
         return bool(self.fetch or self.before != self.target.name or self.link or self.unlink)
 
 
-def _have(directory: Path) -> None:
+def _ensure_directory(directory: Path) -> None:
     """Create a world-traversable directory regardless of root's umask, because not all binaries run as root."""
     for path in reversed([directory, *directory.parents]):
         if not path.exists():
@@ -96,44 +96,44 @@ class Host:
     """The artifacts on this host. `files` maps checksums to the archives that the controller uploaded."""
 
     def __init__(self, machine: str, files: Mapping[str, str], root: Path = ROOT) -> None:
-        self.architecture, self.files, self.root = elf.of_machine(machine), files, root
+        self.architecture, self.files, self.root = elf.host_architecture(machine), files, root
 
     # -- planning ------------------------------------------------------------------------------------------------------
-    def held(self, wanted: Sequence[Wanted], hold: Mapping[str, str]) -> dict[str, str]:
+    def held(self, wanted: Sequence[ArtifactSpec], hold: Mapping[str, str]) -> dict[str, str]:
         """Return the artifacts that are held at a version other than the requested one, with that version.
 
         hold: per artifact, a file whose existence freezes the version. An artifact that is not installed is never held.
         """
         versions = {}
         for spec in wanted:
-            active = self._used(spec.name)
+            active = self._active_version(spec.name)
             requested = [f"{spec.version}-{offer.key}" for offer in spec.offers.get(self.architecture, [])]
             if active and active not in requested and spec.name in hold and Path(hold[spec.name]).exists():
                 versions[spec.name] = active.rpartition("-")[0]
         return versions
 
-    def _used(self, name: str) -> str:
+    def _active_version(self, name: str) -> str:
         """Return the active version with its key, or an empty string if there is none."""
         current = self.root / name / "current"
         return current.readlink().name if current.is_symlink() else ""
 
-    def plan(self, wanted: Sequence[Wanted]) -> list[Step]:
+    def plan(self, wanted: Sequence[ArtifactSpec]) -> list[Step]:
         """Plan the changes without making any.
 
         :raises Failed: an artifact is unavailable for this host, or an unmanaged file occupies a symlink's path.
         """
         steps = [self._step(spec) for spec in wanted]
-        problems = [problem for step in steps for problem in self._in_the_way(step)]
+        problems = [problem for step in steps for problem in self._conflicts(step)]
         if problems:
             raise Failed("; ".join(problems))
         return steps
 
-    def _step(self, wanted: Wanted) -> Step:
+    def _step(self, wanted: ArtifactSpec) -> Step:
         offers = wanted.offers.get(self.architecture, [])
         artifact_dir = self.root / wanted.name
         places = [(artifact_dir / f"{wanted.version}-{offer.key}", offer) for offer in offers]
         local = next(
-            ((version_dir, offer) for version_dir, offer in places if self._complete(version_dir, wanted)), None
+            ((version_dir, offer) for version_dir, offer in places if self._is_complete(version_dir, wanted)), None
         )
         chosen = local or next(((version_dir, offer) for version_dir, offer in places if offer.sha256), None)
         if chosen is None:
@@ -147,29 +147,29 @@ class Host:
                 f"or `holdfast mirror {wanted.name}`)"
             )
         target, offer = chosen
-        before = self._used(wanted.name)
-        old = _record(artifact_dir / before)["programs"] if before else {}
+        before = self._active_version(wanted.name)
+        old = _read_record(artifact_dir / before)["programs"] if before else {}
         return Step(
             wanted=wanted,
             target=target,
             offer=offer,
             fetch=local is None,
             before=before,
-            link=[name for name in wanted.programs if not self._ours(wanted, wanted.directory / name)],
+            link=[name for name in wanted.programs if not self._is_managed_link(wanted, wanted.directory / name)],
             unlink=[
                 wanted.directory / name
                 for name in old
-                if name not in wanted.programs and self._ours(wanted, wanted.directory / name)
+                if name not in wanted.programs and self._is_managed_link(wanted, wanted.directory / name)
             ],
         )
 
-    def _link(self, wanted: Wanted, program: str) -> Path:
+    def _link(self, wanted: ArtifactSpec, program: str) -> Path:
         return self.root / wanted.name / "current" / program
 
-    def _ours(self, wanted: Wanted, path: Path) -> bool:
+    def _is_managed_link(self, wanted: ArtifactSpec, path: Path) -> bool:
         return path.is_symlink() and path.readlink() == self._link(wanted, path.name)
 
-    def _in_the_way(self, step: Step) -> Iterator[str]:
+    def _conflicts(self, step: Step) -> Iterator[str]:
         for name in step.link:
             path = step.wanted.directory / name
             if path.is_symlink() and str(path.readlink()).startswith(f"{self.root}/"):
@@ -180,9 +180,9 @@ class Host:
                     "remove the file first"
                 )
 
-    def _complete(self, place: Path, wanted: Wanted) -> bool:
+    def _is_complete(self, place: Path, wanted: ArtifactSpec) -> bool:
         """Return whether a version exists and its binaries have the recorded sizes. Checksums would take seconds."""
-        programs = _record(place)["programs"]
+        programs = _read_record(place)["programs"]
         try:
             return set(programs) == set(wanted.programs) and all(
                 (place / name).stat().st_size == metadata["size"] for name, metadata in programs.items()
@@ -197,7 +197,7 @@ class Host:
         :raises Failed: a download or its verification failed.
         """
         with self._locked():
-            self._obtain_all(steps)
+            self._download_all(steps)
 
     def apply(self, steps: Sequence[Step], keep: int) -> None:
         """Download the missing versions, activate them, and keep only the `keep` most recently active versions.
@@ -205,26 +205,26 @@ class Host:
         :raises Failed: a download or its verification failed. The active versions are unchanged.
         """
         with self._locked():
-            self._obtain_all(steps)
+            self._download_all(steps)
             for step in steps:
-                self._use(step)
+                self._activate(step)
                 self._prune(step, keep)
 
     @contextmanager
     def _locked(self) -> Iterator[None]:
-        _have(self.root)
+        _ensure_directory(self.root)
         with (self.root / ".lock").open("w") as handle:
             fcntl.flock(handle, fcntl.LOCK_EX)
             yield
 
-    def _obtain_all(self, steps: Sequence[Step]) -> None:
+    def _download_all(self, steps: Sequence[Step]) -> None:
         for step in steps:
             if step.fetch:
-                self._obtain(step)
+                self._download(step)
 
-    def _obtain(self, step: Step) -> None:
+    def _download(self, step: Step) -> None:
         artifact_dir = step.target.parent
-        _have(artifact_dir)
+        _ensure_directory(artifact_dir)
         for leftover in artifact_dir.glob(".new-*"):
             shutil.rmtree(leftover)  # left behind by a killed run
         staging = Path(tempfile.mkdtemp(dir=artifact_dir, prefix=".new-"))
@@ -232,13 +232,13 @@ class Host:
             title = f"{step.wanted.name} {step.wanted.version}"
             location = self.files.get(step.offer.sha256) or step.offer.url
             try:
-                with opened(location) as source:
+                with open_archive(location) as source:
                     programs, actual = _unpack(source, staging)
             except (OSError, tarfile.TarError, EOFError) as error:
                 raise Failed(f"{title}: {location}: {error}") from error
             if actual != step.offer.sha256:
                 raise Failed(f"{title}: {location} is corrupt: its checksum is {actual}, expected {step.offer.sha256}")
-            self._judge(title, location, staging, programs, step.wanted)
+            self._verify_binaries(title, location, staging, programs, step.wanted)
             record = {"name": step.wanted.name, "version": step.wanted.version, "programs": programs}
             (staging / RECORD).write_text(json.dumps(record, sort_keys=True), encoding="utf-8")
             for file in staging.iterdir():
@@ -252,7 +252,9 @@ class Host:
             for leftover in artifact_dir.glob(".new-*"):
                 shutil.rmtree(leftover)
 
-    def _judge(self, title: str, location: str, staging: Path, programs: Mapping[str, Any], wanted: Wanted) -> None:
+    def _verify_binaries(
+        self, title: str, location: str, staging: Path, programs: Mapping[str, Any], wanted: ArtifactSpec
+    ) -> None:
         if set(programs) != set(wanted.programs):
             raise Failed(
                 f"{title}: {location} contains {', '.join(sorted(programs))}, expected {', '.join(wanted.programs)}"
@@ -262,15 +264,15 @@ class Host:
             if actual != self.architecture:
                 raise Failed(f"{title}: {name} in {location} is built for {actual}, expected {self.architecture}")
 
-    def _use(self, step: Step) -> None:
+    def _activate(self, step: Step) -> None:
         current = step.target.parent / "current"
         if step.before != step.target.name:
-            _point(current, Path(step.target.name))
+            _replace_symlink(current, Path(step.target.name))
             os.utime(step.target)  # record the activation time, which determines the versions to keep
         if step.link:
             step.wanted.directory.mkdir(parents=True, exist_ok=True)
         for name in step.link:
-            _point(step.wanted.directory / name, self._link(step.wanted, name))
+            _replace_symlink(step.wanted.directory / name, self._link(step.wanted, name))
         for path in step.unlink:
             path.unlink()
 
@@ -282,17 +284,17 @@ class Host:
             shutil.rmtree(path)
 
 
-def changed_programs(steps: Sequence[Step]) -> list[str]:
+def changed_binaries(steps: Sequence[Step]) -> list[str]:
     """Return the active binaries whose contents changed. Call this after the steps have been applied."""
     changed = []
     for step in steps:
-        old = _record(step.target.parent / step.before)["programs"] if step.before else {}
-        new = _record(step.target)["programs"] or dict.fromkeys(step.wanted.programs)  # check mode: not known yet
+        old = _read_record(step.target.parent / step.before)["programs"] if step.before else {}
+        new = _read_record(step.target)["programs"] or dict.fromkeys(step.wanted.programs)  # check mode: not known yet
         changed += [name for name, metadata in new.items() if metadata is None or metadata != old.get(name)]
     return sorted(changed)
 
 
-def _record(place: Path) -> dict[str, Any]:
+def _read_record(place: Path) -> dict[str, Any]:
     try:
         record: dict[str, Any] = json.loads((place / RECORD).read_text(encoding="utf-8"))
     except (OSError, ValueError):
@@ -300,7 +302,7 @@ def _record(place: Path) -> dict[str, Any]:
     return record
 
 
-def _point(link: Path, target: Path) -> None:
+def _replace_symlink(link: Path, target: Path) -> None:
     """Create or retarget a symlink atomically."""
     staging = link.with_name(f".{link.name}.new")
     staging.unlink(missing_ok=True)
@@ -309,7 +311,7 @@ def _point(link: Path, target: Path) -> None:
 
 
 @contextmanager
-def opened(location: str) -> Iterator[IO[bytes]]:
+def open_archive(location: str) -> Iterator[IO[bytes]]:
     if location.startswith("/"):
         with Path(location).open("rb") as file:
             yield file
@@ -321,7 +323,7 @@ def opened(location: str) -> Iterator[IO[bytes]]:
         raise Failed(f"{location}: {getattr(error, 'reason', error)}") from error
 
 
-class _Hashed:
+class _HashingReader:
     """A stream that is hashed as it is read."""
 
     def __init__(self, source: IO[bytes]) -> None:
@@ -335,7 +337,7 @@ class _Hashed:
 
 def _unpack(source: IO[bytes], target: Path) -> tuple[dict[str, dict[str, Any]], str]:
     """Extract an archive's binaries into a directory. Return {name: {sha256, size}} and the archive's checksum."""
-    stream, programs = _Hashed(source), {}
+    stream, programs = _HashingReader(source), {}
     with tarfile.open(fileobj=stream, mode="r|") as archive:  # type: ignore[call-overload]
         for entry in archive:
             content = archive.extractfile(entry)

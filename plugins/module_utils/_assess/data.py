@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 #: Maximum number of files counted per data directory. An estimate is enough.
-MOST = 5000
+MAX_FILES = 5000
 #: Names of the subdirectories that our roles create under the distribution's data directories.
-OURS = frozenset({"holdfast", "drill"})
+MANAGED_DIRECTORIES = frozenset({"holdfast", "drill"})
 
 
 def find(patterns: Iterable[str], root: Path = Path("/")) -> dict[str, dict[str, int]]:
@@ -27,7 +27,7 @@ def find(patterns: Iterable[str], root: Path = Path("/")) -> dict[str, dict[str,
     return {
         "/" + str(directory.relative_to(root)): _measure(directory)
         for directory in sorted(directories)
-        if not OURS & {*directory.parts}
+        if not MANAGED_DIRECTORIES & {*directory.parts}
     }
 
 
@@ -41,8 +41,8 @@ def _measure(place: Path) -> dict[str, int]:
                 continue
             sizes.append(info.st_size)
             written = max(written, info.st_mtime)
-            if len(sizes) == MOST:
-                return {"bytes": sum(sizes), "files": MOST, "written": int(written)}
+            if len(sizes) == MAX_FILES:
+                return {"bytes": sum(sizes), "files": MAX_FILES, "written": int(written)}
     return {"bytes": sum(sizes), "files": len(sizes), "written": int(written)}
 
 

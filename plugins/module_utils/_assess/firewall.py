@@ -19,7 +19,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 #: The `base` role replaces this file. Tables defined only here or in its includes disappear at the next boot.
-CONFIGURED = Path("/etc/nftables.conf")
+CONFIG_FILE = Path("/etc/nftables.conf")
 INCLUDE = re.compile(r'^\s*include\s+"([^"\n]+)"', re.MULTILINE)
 
 
@@ -31,10 +31,10 @@ def read() -> list[dict[str, Any]]:
         if "not installed" in str(error):
             return []
         raise
-    return tables(json.loads(ruleset)["nftables"], replaced())
+    return tables(json.loads(ruleset)["nftables"], read_replaced_config())
 
 
-def replaced(file: Path = CONFIGURED) -> str:
+def read_replaced_config(file: Path = CONFIG_FILE) -> str:
     """Return the text of the file and of its includes (nft(8)), except the files that `base` also includes."""
     kept = {str(path) for path in file.parent.glob("nftables.d/*.nft")}
     texts: dict[str, str] = {}
@@ -56,12 +56,16 @@ def tables(ruleset: Sequence[Mapping[str, Any]], configured: str) -> list[dict[s
     summaries = []
     for table in (item["table"] for item in ruleset if "table" in item):
         family, name = table["family"], table["name"]
-        chains = {item["name"]: item for item in _of(ruleset, "chain", table)}
+        chains = {item["name"]: item for item in _table_objects(ruleset, "chain", table)}
         rules: dict[str, list[Any]] = {chain: [] for chain in chains}
-        for rule in _of(ruleset, "rule", table):
+        for rule in _table_objects(ruleset, "rule", table):
             rules[rule["chain"]].append(rule["expr"])
         bases = [chain for chain in chains.values() if "hook" in chain]
-        drops = {item["hook"] for item in bases if item.get("policy") == "drop" or _drops(item["name"], rules, set())}
+        drops = {
+            item["hook"]
+            for item in bases
+            if item.get("policy") == "drop" or _drops_by_default(item["name"], rules, set())
+        }
         count = sum(map(len, rules.values()))
         # A table is defined by a block or a command. The default family is ip.
         definition = rf"^\s*(add\s+)?table\s+({family}\s+){'?' * (family == 'ip')}{re.escape(name)}\s*(\{{|;|$)"
@@ -79,14 +83,16 @@ def tables(ruleset: Sequence[Mapping[str, Any]], configured: str) -> list[dict[s
     return summaries
 
 
-def _of(ruleset: Sequence[Mapping[str, Any]], kind: str, table: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
+def _table_objects(
+    ruleset: Sequence[Mapping[str, Any]], kind: str, table: Mapping[str, Any]
+) -> Iterator[Mapping[str, Any]]:
     """Return the chains or the rules of a table."""
     for item in ruleset:
         if kind in item and (item[kind]["family"], item[kind]["table"]) == (table["family"], table["name"]):
             yield item[kind]
 
 
-def _drops(chain: str, rules: Mapping[str, Sequence[Any]], seen: set[str]) -> bool:
+def _drops_by_default(chain: str, rules: Mapping[str, Sequence[Any]], seen: set[str]) -> bool:
     """Return whether a chain, or a chain that it jumps to, drops everything that earlier rules did not accept.
 
     Conditional drop rules do not count. Kubernetes creates such rules, and they are not a default-deny firewall.
@@ -99,7 +105,7 @@ def _drops(chain: str, rules: Mapping[str, Sequence[Any]], seen: set[str]) -> bo
         verdict, target = next((item for item in verdicts if item and item[0]), ("", ""))
         if verdict in ("accept", "return"):
             return False
-        if verdict in ("drop", "reject") or (target and target not in seen and _drops(target, rules, seen)):
+        if verdict in ("drop", "reject") or (target and target not in seen and _drops_by_default(target, rules, seen)):
             return True
     return False
 

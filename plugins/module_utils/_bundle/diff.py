@@ -13,14 +13,14 @@ from .plan import State
 
 # Ansible's own limit for diffs (MAX_FILE_SIZE_FOR_DIFF), bytes
 LIMIT = 104448
-READABLE_FOR_OTHERS = 0o004
+WORLD_READABLE = 0o004
 # Shorter strings in a secret file are treated as common words and not masked
-SHORTEST = 6
+MIN_SECRET_LENGTH = 6
 
 
 def is_secret(state: State) -> bool:
     """Return whether the state is a file that is not world-readable."""
-    return state["type"] == "file" and not state["mode"] & READABLE_FOR_OTHERS
+    return state["type"] == "file" and not state["mode"] & WORLD_READABLE
 
 
 def is_shown(state: State) -> bool:
@@ -34,7 +34,7 @@ def show(path: str, before: State, after: State, texts: dict[str, bytes]) -> lis
     texts: {sha256: bytes} for the contents that may be shown. A missing entry means that the file is too large.
     """
     entries = []
-    reason = _hidden(before, after, texts)
+    reason = _reason_to_hide(before, after, texts)
     if reason:
         verb = {"absent": "created"}.get(before["type"], "removed" if after["type"] == "absent" else "changes")
         if _text_differs(before, after):
@@ -53,7 +53,9 @@ def mask(text: str, secrets: Iterable[bytes]) -> str:
     for data in secrets:
         for line in data.decode(errors="replace").splitlines():
             value = re.split(r"[\s=:]+", line.strip(), maxsplit=1)[-1].strip("\"', ;")
-            hidden |= {part for part in (line.strip(), value) if len(part) >= SHORTEST and not part.startswith("/")}
+            hidden |= {
+                part for part in (line.strip(), value) if len(part) >= MIN_SECRET_LENGTH and not part.startswith("/")
+            }
     for part in sorted(hidden, key=len, reverse=True):
         text = text.replace(part, "********")
     return text
@@ -68,7 +70,7 @@ def _text_differs(before: State, after: State) -> bool:
     return [before.get(key) for key in keys] != [after.get(key) for key in keys]
 
 
-def _hidden(before: State, after: State, texts: dict[str, bytes]) -> str:
+def _reason_to_hide(before: State, after: State, texts: dict[str, bytes]) -> str:
     if is_secret(before) or is_secret(after):
         return "not world-readable"
     for state in (before, after):

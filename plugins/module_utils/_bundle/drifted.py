@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 
-def changed(path: Path, recorded: Mapping[str, Any]) -> bool:
+def has_drifted(path: Path, recorded: Mapping[str, Any]) -> bool:
     """Return whether a file is missing or differs from its recorded state. Raises OSError."""
     try:
         info = path.lstat()
@@ -39,7 +39,7 @@ def metrics(root: Path) -> tuple[str, list[str]]:
         number = json.loads(current.read_text(encoding="utf-8"))["generation"]
         record = current.parent / f"generations/{number}.json"
         files = json.loads(record.read_text(encoding="utf-8"))["files"] if number else {}
-        drifted = [path for path, recorded in sorted(files.items()) if changed(Path(path), recorded)]
+        drifted = [path for path, recorded in sorted(files.items()) if has_drifted(Path(path), recorded)]
         lines.append(f'holdfast_drifted_files{{bundle="{current.parent.name}"}} {len(drifted)}')
         drifted_paths += drifted
     return "\n".join(lines) + "\n", drifted_paths

@@ -41,7 +41,7 @@ __all__ = ["Refused", "carried_out", "clear_pending", "read_pending", "run", "ta
 
 ACTIVATE_TIMEOUT = 120
 # Lock timeout for the confirmation and the rollback timer. The transaction that they decide on may still be running.
-LONG_WAIT = 600
+CONFIRM_LOCK_TIMEOUT = 600
 Result = dict[str, Any]
 
 
@@ -102,11 +102,11 @@ class _Transaction:
         manifest = self._manifest()
         self._check_owners(manifest)
         current = self.store.generation(self.store.current()) or {}
-        created_directories = self.store.standing()["made"]
+        created_directories = self.store.current_state()["made"]
         refuse = self.request.get("on_drift") == "refuse"
         plan = bundle_plan.make_plan(manifest, current, created_directories, view, refuse_drift=refuse)
         self._report(plan)
-        self._note_contents(plan, manifest, view)
+        self._index_contents(plan, manifest, view)
         missing = self._missing(plan, manifest)
         if missing:
             return {"changed": False, "missing": missing, **self._recovered}
@@ -126,7 +126,7 @@ class _Transaction:
         journal = self.store.journal()
         assumed: dict[str, State] = {}
         if journal and self.check:
-            if _in_force(self.store, journal):
+            if _is_committed(self.store, journal):
                 self.pending = journal["effects"]
             elif journal["phase"] != "staging":
                 self.interrupted = journal["steps"]
@@ -139,7 +139,7 @@ class _Transaction:
     def _manifest(self) -> bundle_plan.Manifest:
         """Return the desired manifest, with owners and groups resolved to numeric IDs."""
         if self.request["op"] == "roll_back":
-            return self._earlier()
+            return self._rollback_manifest()
         manifest: bundle_plan.Manifest = dict(self.request["manifest"])
         for kind, type_ in (("files", "file"), ("directories", "dir")):
             manifest[kind] = {
@@ -157,16 +157,16 @@ class _Transaction:
             ids[number] = account_id
         return ids
 
-    def _earlier(self) -> bundle_plan.Manifest:
+    def _rollback_manifest(self) -> bundle_plan.Manifest:
         """Return the manifest of the generation to roll back to."""
         current, available = self.store.current(), self.store.numbers()
         number = self.request.get("generation")
         if number is None:
             number = max((candidate for candidate in available if candidate < current), default=0)
             if not number:
-                hint = "; generation: 0 restores the files that the bundle replaced" if self.store.found() else ""
+                hint = "; generation: 0 restores the files that the bundle replaced" if self.store.originals() else ""
                 raise Refused(f"bundle {self.store.name} has no generation before {current} to roll back to{hint}.")
-        record = self.store.generation(number) if number else self.store.found()
+        record = self.store.generation(number) if number else self.store.originals()
         if not record:
             listing = ", ".join(str(candidate) for candidate in available) or "none"
             raise Refused(f"generation {number} of bundle {self.store.name} is not available; available: {listing}.")
@@ -183,7 +183,7 @@ class _Transaction:
                     "Remove the path from one of the bundles."
                 )
 
-    def _note_contents(self, plan: bundle_plan.Plan, manifest: bundle_plan.Manifest, view: files.Observer) -> None:
+    def _index_contents(self, plan: bundle_plan.Plan, manifest: bundle_plan.Manifest, view: files.Observer) -> None:
         """Index the existing files by hash, so that their content does not need to be transferred."""
         for path in [step.path for step in plan.steps] + list(manifest["files"]):
             state = view.state(path)
@@ -213,7 +213,7 @@ class _Transaction:
             content = wire.Content(sha256, path.stat().st_size, path=path)
         return content
 
-    def _need(self, sha256: str) -> wire.Content:
+    def _require_content(self, sha256: str) -> wire.Content:
         content = self._content(sha256)
         if content is None:
             raise Refused(f"content {sha256} is no longer on the host; run again.")
@@ -225,14 +225,14 @@ class _Transaction:
         """Run the validators. Check mode skips those that are not installed, because a real run installs them first."""
         if self.check:  # without validators, no mount namespace is needed
             validators = [argv for argv in validators if sandbox.find_program(argv[0])]
-        candidate = sandbox.Candidate(steps, paths, validators, self._need, self.interrupted)
+        candidate = sandbox.Candidate(steps, paths, validators, self._require_content, self.interrupted)
         failures = sandbox.validate(candidate) if validators else []
         if self.check:
             failures = [one for one in failures if one["why"] != sandbox.NOT_INSTALLED]
         if not failures:
             return
         secrets_ = [
-            self._need(step.after["sha256"]).read()
+            self._require_content(step.after["sha256"]).read()
             for step in steps
             if step.action == "write" and bundle_diff.is_secret(step.after) and step.after["size"] <= bundle_diff.LIMIT
         ]
@@ -258,7 +258,7 @@ class _Transaction:
         for step in plan.steps:
             if step.action in ("write", "remove", "attributes"):
                 states = [state for state in (step.before, step.after) if bundle_diff.is_shown(state)]
-                texts = {state["sha256"]: self._need(state["sha256"]).read() for state in states}
+                texts = {state["sha256"]: self._require_content(state["sha256"]).read() for state in states}
                 entries += bundle_diff.show(step.path, step.before, step.after, texts)
         return entries
 
@@ -278,7 +278,7 @@ class _Transaction:
             "generation": number,
             "new": number not in [0, *store.numbers()],
             "made": plan.made,
-            "stages": files.locate(plan.steps, self.txid),
+            "stages": files.staging_directories(plan.steps, self.txid),
             "emptied": [step.path for step in plan.steps if step.action == "rmdir"],
             "effects": self.result["effects"],
             "activate": self.request.get("activate") or [] if confirm_within else [],
@@ -300,8 +300,8 @@ class _Transaction:
                 return
             finish(store, journal)
         except BaseException as error:
-            if not _in_force(store, journal):
-                _abandon(store, error)
+            if not _is_committed(store, journal):
+                _abort(store, error)
             if not isinstance(error, OSError):
                 raise
             self.result["warnings"] = [f"the next run of this bundle must clean up on the host: {_explain(error)}"]
@@ -330,26 +330,26 @@ class _Transaction:
         store = self.store
         for sha256 in sorted({state["sha256"] for state in manifest["files"].values()}):
             bundle_store._step(f"keep {sha256[:12]}")
-            store.add(self._need(sha256))
+            store.add(self._require_content(sha256))
         bundle_store.sync_directory(store.objects)
         steps = [step for step in plan.steps if step.action != "rmdir"]
-        journal["steps"] = files.stage(steps, self.txid, self._need)
+        journal["steps"] = files.stage(steps, self.txid, self._require_content)
         if self.request["op"] == "apply":
-            self._keep_found(plan.steps)
+            self._save_originals(plan.steps)
             bundle_store._step("write the generation")
             store.write_generation(journal["generation"], manifest)
         _advance(store, journal, "swapping")
 
-    def _keep_found(self, steps: Sequence[bundle_plan.Step]) -> None:
+    def _save_originals(self, steps: Sequence[bundle_plan.Step]) -> None:
         """Save the unmanaged files that the bundle replaces as generation 0, which is kept permanently."""
         managed = (self.store.generation(self.store.current()) or {}).get("files", {})
         replaced = [step for step in steps if step.before["type"] == "file" and step.path not in managed]
         if not replaced:
             return
         for step in replaced:
-            self.store.add(self._need(step.before["sha256"]))
+            self.store.add(self._require_content(step.before["sha256"]))
         bundle_store.sync_directory(self.store.objects)
-        originals = (self.store.found() or {}).get("files", {})
+        originals = (self.store.originals() or {}).get("files", {})
         for step in replaced:
             accounts = {"owner": str(step.before["uid"]), "group": str(step.before["gid"])}
             originals[step.path] = {**step.after, **step.before, **accounts}
@@ -363,14 +363,14 @@ def _advance(store: Store, journal: dict[str, Any], phase: str) -> None:
     bundle_store._step(f"{phase} begins")
 
 
-def _in_force(store: Store, journal: Mapping[str, Any]) -> bool:
-    return bool(store.standing()["txid"] == journal["txid"])
+def _is_committed(store: Store, journal: Mapping[str, Any]) -> bool:
+    return bool(store.current_state()["txid"] == journal["txid"])
 
 
 def finish(store: Store, journal: Mapping[str, Any]) -> None:
     """Activate a generation whose files are in place, and clean up. Idempotent."""
     bundle_store._step("move current")
-    store.put_in_force({key: journal[key] for key in ("generation", "txid", "made")})
+    store.set_current({key: journal[key] for key in ("generation", "txid", "made")})
     bundle_store._step("note pending effects")
     store.write_pending(journal["effects"])
     files.sweep(journal["stages"], journal["emptied"])
@@ -385,7 +385,7 @@ def recover(store: Store, reason: str) -> str:
     journal = store.journal()
     if not journal:
         return ""
-    if _in_force(store, journal):
+    if _is_committed(store, journal):
         watch.disarm(store)
         finish(store, journal)
         return "finished"
@@ -410,7 +410,7 @@ def roll_back(store: Store, journal: Mapping[str, Any], reason: str) -> None:
 
 def confirm(store: Store, txid: str) -> Result:
     """Commit the transaction if it is still pending. Raises Refused with `rolled_back` if it was rolled back."""
-    with bundle_store.host_lock(store.root, store.name, wait=LONG_WAIT), _signals():
+    with bundle_store.host_lock(store.root, store.name, wait=CONFIRM_LOCK_TIMEOUT), _signals():
         journal = store.journal()
         if journal and journal["txid"] == txid and journal["phase"] == "confirming":
             store.write_outcome(txid=txid, confirmed=True, result=journal["result"])
@@ -430,7 +430,7 @@ def confirm(store: Store, txid: str) -> Result:
 def take_back(name: str, txid: str, root: Path = ROOT) -> None:
     """Roll back the transaction unless it has been confirmed. This is the entry point of the rollback timer."""
     store = Store(name, root)
-    with bundle_store.host_lock(root, name, wait=LONG_WAIT), _signals():
+    with bundle_store.host_lock(root, name, wait=CONFIRM_LOCK_TIMEOUT), _signals():
         journal = store.journal()
         is_pending = journal is not None and journal["txid"] == txid
         outcome = (
@@ -439,7 +439,7 @@ def take_back(name: str, txid: str, root: Path = ROOT) -> None:
         print(f"bundle {name}: change {txid}: {outcome}", flush=True)
 
 
-def _abandon(store: Store, error: BaseException) -> None:
+def _abort(store: Store, error: BaseException) -> None:
     """Roll back after a failure and report the outcome. Always raises."""
     reason = _explain(error)
     journal = store.journal()

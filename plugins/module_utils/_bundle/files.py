@@ -69,7 +69,7 @@ def stage_directory(path: str, txid: str) -> Path:
     return parent / f"{STAGE}{txid}"
 
 
-def locate(steps: list[Step], txid: str) -> list[str]:
+def staging_directories(steps: list[Step], txid: str) -> list[str]:
     """Return the unique staging directories that the steps need."""
     return sorted({str(stage_directory(step.path, txid)) for step in steps if step.action in ("write", "remove")})
 
@@ -92,15 +92,15 @@ def stage(
             continue
         store._step(f"stage {step.path}")
         staging = stage_directory(step.path, txid)
-        with store.naming(step.path):
+        with store.errors_with_path(step.path):
             staging.mkdir(mode=0o700, exist_ok=True)
             entry["old"] = str(staging / f"old-{number}")
             if step.action == "write":
                 entry["new"] = str(staging / f"new-{number}")
                 entry["inode"] = _write_new(entry, content_of(step.after["sha256"]))
                 if keep_old and step.before["type"] != "absent":
-                    _keep(step.path, entry["old"])
-    for directory in locate(steps, txid):
+                    _preserve_old(step.path, entry["old"])
+    for directory in staging_directories(steps, txid):
         store.sync_directory(Path(directory))
         store.sync_directory(Path(directory).parent)
     return entries
@@ -120,7 +120,7 @@ def _write_new(entry: Mapping[str, Any], content: wire.Content) -> int:
         return os.fstat(descriptor).st_ino
 
 
-def _keep(path: str, old: str) -> None:
+def _preserve_old(path: str, old: str) -> None:
     try:
         os.link(path, old, follow_symlinks=False)
     except OSError as error:
@@ -136,11 +136,11 @@ def _set_attributes(descriptor: int, state: State) -> None:
     info = os.fstat(descriptor)
     # Never grant more than both the old and the new mode, even briefly. chown clears setuid, so it precedes chmod.
     os.fchmod(descriptor, stat.S_IMODE(info.st_mode) & state["mode"])
-    os.fchown(descriptor, _or_same(state["uid"]), _or_same(state["gid"]))
+    os.fchown(descriptor, _id_or_unchanged(state["uid"]), _id_or_unchanged(state["gid"]))
     os.fchmod(descriptor, state["mode"])
 
 
-def _or_same(number: int | None) -> int:
+def _id_or_unchanged(number: int | None) -> int:
     return -1 if number is None else number
 
 
@@ -159,7 +159,7 @@ def swap(entries: list[dict[str, Any]]) -> None:
     for entry in entries:
         path, action = entry["path"], entry["action"]
         store._step(f"{action} {path}")
-        with store.naming(path):
+        with store.errors_with_path(path):
             if action == "mkdir":
                 Path(path).mkdir(mode=0o700, exist_ok=True)  # hosts that share a file system may create it concurrently
                 _change_attributes(path, entry["after"])

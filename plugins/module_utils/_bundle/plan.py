@@ -157,7 +157,7 @@ def make_plan(
     _plan_removals(plan, set(previous.get("files", {})) - set(manifest["files"]), view)
     _plan_emptied(plan, needed, made, view)
     if refuse_drift:
-        _refuse_loss(plan)
+        _refuse_drift(plan)
     specs = {**old, **manifest["files"], **manifest["directories"]}
     for change in plan.changes:
         spec = specs[change["path"]]
@@ -166,7 +166,7 @@ def make_plan(
     return plan
 
 
-def _refuse_loss(plan: Plan) -> None:
+def _refuse_drift(plan: Plan) -> None:
     drifted = {entry["path"]: entry["change"] for entry in plan.drift}
     overwritten = [change["path"] for change in plan.changes if change["path"] in drifted]
     if overwritten:

@@ -100,7 +100,7 @@ def _child(writer: int, scratch: str, candidate: Candidate) -> None:
         # A hard link to the old file is not needed here, and would copy the file into memory.
         entries = files.stage(candidate.steps, "view", candidate.content_of, keep_old=False)
         files.swap(entries)
-        files.sweep(files.locate(candidate.steps, "view"), [])
+        files.sweep(files.staging_directories(candidate.steps, "view"), [])
         report["failed"] = [failure for argv in candidate.validators for failure in _run(argv)]
     except BaseException as error:  # noqa: BLE001 - every error must be reported to the parent
         report["error"] = f"{type(error).__name__}: {error}"
@@ -161,7 +161,7 @@ def enter_private_view(libc: ctypes.CDLL, paths: Sequence[str], scratch: str) ->
     if Path("/") in directories:
         _rebuild_root(libc, Path(scratch) / "root")
     for number, root in enumerate(covered_roots(directories)):
-        _cover(libc, root, Path(scratch) / str(number))
+        _overlay(libc, root, Path(scratch) / str(number))
 
 
 def nearest_directory(path: str) -> Path:
@@ -208,7 +208,7 @@ def submounts(root: str, mountinfo: str) -> list[str]:
     return [point for point in inside if not any(point.startswith(other + "/") for other in inside)]
 
 
-def _cover(libc: ctypes.CDLL, root: str, work: Path) -> None:
+def _overlay(libc: ctypes.CDLL, root: str, work: Path) -> None:
     """Mount an overlay on a directory, keeping the mounts inside it visible."""
     lower, upper, spare = (work / name for name in ("lower", "upper", "spare"))
     for directory in (lower, upper, spare):

@@ -50,7 +50,7 @@ def sync_directory(path: Path) -> None:
 
 
 @contextlib.contextmanager
-def naming(path: Path | str) -> Iterator[None]:
+def errors_with_path(path: Path | str) -> Iterator[None]:
     """Add the path to any OSError raised in this context. Write errors, such as a full disk, do not include one."""
     try:
         yield
@@ -62,7 +62,7 @@ def write_durably(path: Path, text: str, mode: int = 0o600) -> None:
     """Replace a root-owned file atomically, so that it survives a power failure. Raises OSError."""
     new = path.with_name(f".{path.name}.new")
     descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
-    with naming(path), os.fdopen(descriptor, "w", encoding="utf-8") as stream:
+    with errors_with_path(path), os.fdopen(descriptor, "w", encoding="utf-8") as stream:
         os.fchmod(descriptor, mode)
         stream.write(text)
         stream.flush()
@@ -124,12 +124,12 @@ class Store:
         for directory in (self.directory, self.objects, self.generations):
             directory.mkdir(mode=0o700, exist_ok=True)
 
-    def rests_on(self) -> list[str]:
+    def cache_dependencies(self) -> list[str]:
         """Return the paths that a cached "unchanged" result for the active bundle depends on.
 
         A trailing slash means that the directory's entries also count. See `_host/result_cache`.
         """
-        current_state = self.standing()
+        current_state = self.current_state()
         record = self.generation(current_state["generation"]) or {"files": {}, "directories": {}}
         managed = [*record["files"], *record["directories"]]
         # Directories that are no longer needed are removed once they are empty.
@@ -148,15 +148,15 @@ class Store:
         return [*managed, *(f"{path}/" for path in unused), *(str(self.directory / name) for name in state)]
 
     # -- generations -------------------------------------------------------------------------------------------------
-    def standing(self) -> dict[str, Any]:
+    def current_state(self) -> dict[str, Any]:
         """Return {"generation": number, "txid": the transaction that activated it, "made": the directories it owns}."""
         return read_json(self.directory / "current") or {"generation": 0, "txid": "", "made": []}
 
     def current(self) -> int:
         """Return the number of the active generation, or 0 if there is none."""
-        return int(self.standing()["generation"])
+        return int(self.current_state()["generation"])
 
-    def put_in_force(self, current_state: dict[str, Any]) -> None:
+    def set_current(self, current_state: dict[str, Any]) -> None:
         write_durably(self.directory / "current", json.dumps(current_state))
 
     def numbers(self) -> list[int]:
@@ -171,7 +171,7 @@ class Store:
         record: dict[str, Any] | None = read_json(self.generations / f"{number}.json") if number else None
         return record
 
-    def found(self) -> dict[str, Any] | None:
+    def originals(self) -> dict[str, Any] | None:
         """Return the record of generation 0, the original files that the bundle replaced, or None if there are none."""
         record: dict[str, Any] | None = read_json(self.generations / "0.json")
         return record
@@ -241,7 +241,7 @@ class Store:
         new = self.objects / f".{content.sha256}"
         descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
         try:
-            with naming(self.objects), os.fdopen(descriptor, "wb") as stream:
+            with errors_with_path(self.objects), os.fdopen(descriptor, "wb") as stream:
                 content.copy_to(stream)
                 stream.flush()
                 os.fsync(descriptor)
@@ -255,7 +255,7 @@ class Store:
         for number in self.numbers()[:-keep]:
             if number != current:
                 (self.generations / f"{number}.json").unlink()
-        records = [self.found() or {}, *(self.generation(number) or {} for number in self.numbers())]
+        records = [self.originals() or {}, *(self.generation(number) or {} for number in self.numbers())]
         used = {state["sha256"] for record in records for state in record.get("files", {}).values()}
         for path in self.objects.iterdir():
             if path.name not in used:

@@ -47,7 +47,7 @@ AccuracySec=1s
 WantedBy=timers.target
 """
 
-PROGRAM = """\
+SCRIPT = """\
 import sys
 
 sys.path.insert(0, {directory!r})
@@ -73,7 +73,7 @@ def arm(store: Store, txid: str, seconds: int) -> None:
         loader = getattr(module, "__loader__")  # noqa: B009 - both the zip and the directory loader have get_source
         (engine / f"{name}.py").write_text(loader.get_source(module.__name__), encoding="utf-8")
     script = store.watch / "take_back.py"
-    script.write_text(PROGRAM.format(directory=str(store.watch)), encoding="utf-8")
+    script.write_text(SCRIPT.format(directory=str(store.watch)), encoding="utf-8")
     fields = {
         "name": store.name, "txid": txid, "seconds": seconds, "python": sys.executable, "program": script,
         "journal": store.directory / "journal.json",

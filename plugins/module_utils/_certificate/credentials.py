@@ -65,37 +65,41 @@ class Credential:
         )
 
 
-_TEXT = {"type": "str", "default": ""}
-_NEEDED: dict[str, Any] = {"type": "str", "required": True}
+_OPTIONAL_STRING = {"type": "str", "default": ""}
+_REQUIRED: dict[str, Any] = {"type": "str", "required": True}
 
 #: The argument spec of one credential.
 OPTIONS: dict[str, Any] = {
-    "secret": {**_NEEDED, "no_log": False},
+    "secret": {**_REQUIRED, "no_log": False},
     "path": {"type": "path"},
-    "user": _NEEDED,
-    "password": {**_NEEDED, "no_log": True},
+    "user": _REQUIRED,
+    "password": {**_REQUIRED, "no_log": True},
     "owner": {"type": "str", "default": "root"},
-    "group": _TEXT,
-    "content": _TEXT,
-    "unit": _TEXT,
+    "group": _OPTIONAL_STRING,
+    "content": _OPTIONAL_STRING,
+    "unit": _OPTIONAL_STRING,
     "effect": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
     "login": {
         "type": "dict",
         "options": {
-            "kind": _NEEDED,
-            "name": _TEXT,
+            "kind": _REQUIRED,
+            "name": _OPTIONAL_STRING,
             "hosts": {"type": "list", "elements": "str", "required": True},
             "port": {"type": "int", "default": 0},
             "ca": {"type": "path", "required": True},
             "certificate": {"type": "path", "default": ""},
             "key": {"type": "path", "default": "", "no_log": False},
-            "database": _TEXT,
+            "database": _OPTIONAL_STRING,
         },
     },
     "api_key": {
         "type": "dict",
         "no_log": False,
-        "options": {"role_descriptors": {"type": "dict", "default": {}}, "expiration": _TEXT, "name": _TEXT},
+        "options": {
+            "role_descriptors": {"type": "dict", "default": {}},
+            "expiration": _OPTIONAL_STRING,
+            "name": _OPTIONAL_STRING,
+        },
     },
 }
 
@@ -148,18 +152,18 @@ def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
     return credentials
 
 
-def present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, list[Credential]]:
+def ensure_present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, list[Credential]]:
     """Write the credential files, and reload or restart the units that read them.
 
     Returns whether anything changed, and the credentials whose files changed. Raises Failed; a failure to get one API
     key does not prevent the other files from being written.
     """
-    with _alone(check=check):
-        return _present(credentials, check=check)
+    with _lock(check=check):
+        return _ensure_present(credentials, check=check)
 
 
 @contextlib.contextmanager
-def _alone(*, check: bool) -> Iterator[None]:
+def _lock(*, check: bool) -> Iterator[None]:
     """Lock out a concurrent run, which would mistake our new keys for old ones. Process exit releases the lock."""
     if check:
         yield
@@ -173,7 +177,7 @@ def _alone(*, check: bool) -> Iterator[None]:
         os.close(descriptor)
 
 
-def _present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, list[Credential]]:
+def _ensure_present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, list[Credential]]:
     ready, used, problems, changed = [], [], [], False
     for credential in credentials:
         keys = _keys(credential, check=check)
@@ -187,9 +191,9 @@ def _present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, l
         if keys and key["id"]:
             used.append((keys, key["id"]))
     written = write(ready, check=check)
-    changed |= tell(check=check) or bool(written)
+    changed |= notify_units(check=check) or bool(written)
     for keys, identity in used:  # the previous keys are no longer in any file
-        changed |= keys.leave(identity)
+        changed |= keys.expire_others(identity)
     if problems:
         raise Failed("; ".join(problems))
     return changed, written
@@ -218,10 +222,10 @@ def write(credentials: Sequence[Credential], *, check: bool) -> list[Credential]
             raise Failed(f"{credential.secret}: path is missing; it is required to write a credential file")
         try:
             uid, gid = _ids(credential, check=check)
-            if _same(credential, uid, gid):
+            if _is_up_to_date(credential, uid, gid):
                 continue
             if not check:
-                _note(credential)
+                _record_pending(credential)
                 _replace(credential, uid, gid)
         except OSError as error:
             raise Failed(f"{credential.path}: cannot be written: {error.strerror}; the file is unchanged") from error
@@ -238,7 +242,7 @@ def _ids(credential: Credential, *, check: bool) -> tuple[int, int]:
         raise Failed(f"{credential.path}: {error.args[0]} on this host; the owner and group must exist") from None
 
 
-def _same(credential: Credential, uid: int, gid: int) -> bool:
+def _is_up_to_date(credential: Credential, uid: int, gid: int) -> bool:
     try:
         with credential.path.open("rb") as file:
             status = os.fstat(file.fileno())
@@ -265,7 +269,7 @@ def _replace(credential: Credential, uid: int, gid: int) -> None:
         raise
 
 
-def untold(credentials: Sequence[Credential]) -> list[str]:
+def missing_units(credentials: Sequence[Credential]) -> list[str]:
     """Return the units that do not exist on this host, and so cannot be notified of a new password."""
     return _absent({credential.unit for credential in credentials if credential.unit})
 
@@ -282,14 +286,14 @@ def _pending() -> dict[str, str]:
     return effects
 
 
-def _note(credential: Credential) -> None:
+def _record_pending(credential: Credential) -> None:
     """Record the unit's pending reload or restart. Call this before its file changes."""
     effects = _pending()
     if credential.unit and effects.get(credential.unit) != "restart":
         durable.write(PENDING, json.dumps({**effects, credential.unit: credential.effect}))
 
 
-def tell(*, check: bool) -> bool:
+def notify_units(*, check: bool) -> bool:
     """Reload or restart the units whose files changed, and return whether there were any.
 
     A unit that is stopped, or is installed later in the run, reads its file when it starts.
@@ -304,25 +308,25 @@ def tell(*, check: bool) -> bool:
     return bool(effects)
 
 
-def accepted(credential: Credential) -> str:
+def check_accepted(credential: Credential) -> str:
     """Return why the service rejects the credential; empty if it is accepted or there is no server to test.
 
     Like a client, this skips hosts that do not respond. No host that responds may reject the credential.
     """
     if credential.login and (keys := _keys(credential)):
-        if not (key := keys.held()):
+        if not (key := keys.stored_key()):
             return f"{credential.path} has no API key: deploy the site"
         login = replace(credential.login, kind=f"{credential.login.kind}_key")
         credential = replace(credential, user=key["id"], password=key["encoded"], login=login)
-    results = [(*_try(credential, login, host), host) for login, host in _servers(credential)]
+    results = [(*_try_login(credential, login, host), host) for login, host in _servers(credential)]
     if any(status == "in" for status, _, _ in results):
         results = [result for result in results if result[0] == "refused"]
     return "; ".join(dict.fromkeys(result for _, result, _ in results))
 
 
-def refused(credential: Credential) -> str:
+def check_rejected(credential: Credential) -> str:
     """Return why the credential is not confirmed as rejected; empty if every host that responds rejects it."""
-    results = [(*_try(credential, login, host), host) for login, host in _servers(credential)]
+    results = [(*_try_login(credential, login, host), host) for login, host in _servers(credential)]
     if accepting_hosts := [host for status, _, host in results if status == "in"]:
         return (
             f"{', '.join(accepting_hosts)}: {credential.user} still logs in with the old value of {credential.secret}"
@@ -336,7 +340,7 @@ def _servers(credential: Credential) -> list[tuple[Login, str]]:
     return [(credential.login, host) for host in credential.login.hosts] if credential.login else []
 
 
-def _try(credential: Credential, login: Login, host: str) -> tuple[str, str]:
+def _try_login(credential: Credential, login: Login, host: str) -> tuple[str, str]:
     """Log in to one host and return the status ('in', 'refused' or 'unknown') and the error."""
     try:
         logins.get(login.kind)(login, host, credential.user, credential.password)

@@ -75,14 +75,14 @@ class Task:
         )
 
     @property
-    def rests_on(self) -> list[str]:
-        """The paths that a cached "unchanged" result depends on. See `_host/settled`."""
+    def cache_dependencies(self) -> list[str]:
+        """The paths that a cached "unchanged" result depends on. See `_host/result_cache`."""
         names = ["ca.crt", *(f"{slot.name}.{kind}" for slot in self.slots for kind in ("key", "crt"))]
         deferred = bundle_store.ROOT / self.bundle / "deferred.json"
         return [str(self.directory), *(str(self.directory / name) for name in names), str(deferred)]
 
     @property
-    def due(self) -> Mapping[str, str]:
+    def required_effects(self) -> Mapping[str, str]:
         """The effects of this call, due to a new chain or changed roots. A new key is always followed by a chain."""
         trust = self.authority is not None and _read(self.directory / "ca.crt") != self.authority
         effects = self.effects if self.chains or trust else {}
@@ -96,20 +96,20 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
     check mode if there is no key to sign it with) and `chain` (PEM or None). Raises Failed before making any change if
     an owner does not exist.
     """
-    owners = {slot.name: _identity(slot, check) for slot in task.slots}
+    owners = {slot.name: _owner_ids(slot, check) for slot in task.slots}
     paths: list[str] = []
     if not task.directory.is_dir():
         paths.append(str(task.directory))
         if not check:
             _make_directory(task.directory)
     report: dict[str, Any] = {}
-    with _alone(task.directory, check):
+    with _lock(task.directory, check):
         task, deferred = (task, []) if check else _defer(task)
         paths += deferred
-        if task.due and not check:
-            _note_effects(task)
+        if task.required_effects and not check:
+            _queue_effects(task)
         if task.authority is not None:
-            paths += _put(task.directory / "ca.crt", task.authority, check)
+            paths += _ensure_file(task.directory / "ca.crt", task.authority, check)
         for slot in task.slots:
             key, certificate = task.directory / f"{slot.name}.key", task.directory / f"{slot.name}.crt"
             request = _request(key)
@@ -125,11 +125,11 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
                     request = _request(key)
                     if request is None:
                         raise Failed(f"{key}: openssl cannot use the key that it just generated")
-            elif _set_access(key, owners[slot.name], 0o600, check):
+            elif _set_permissions(key, owners[slot.name], 0o600, check):
                 paths.append(str(key))
             if slot.name in task.chains:
-                paths += _put(certificate, task.chains[slot.name], check)
-            elif _is_file(certificate) and _set_access(certificate, (0, 0), 0o644, check):
+                paths += _ensure_file(certificate, task.chains[slot.name], check)
+            elif _is_file(certificate) and _set_permissions(certificate, (0, 0), 0o644, check):
                 paths.append(str(certificate))
             report[slot.name] = {"request": request, "chain": _read(certificate)}
     return {"changed": bool(paths), "paths": paths, "certificates": report}
@@ -157,7 +157,7 @@ def _defer(task: Task) -> tuple[Task, list[str]]:
     ]
 
 
-def _note_effects(task: Task) -> None:
+def _queue_effects(task: Task) -> None:
     """Queue the effects in the bundle before any file changes, so that an interrupted run does not lose them.
 
     If the bundle was never applied, no unit is running with the old files.
@@ -167,12 +167,12 @@ def _note_effects(task: Task) -> None:
     if store.current():
         try:
             with bundle_store.host_lock(root, task.bundle):
-                store.write_pending(merge_effects(store.pending(), task.due))
+                store.write_pending(merge_effects(store.pending(), task.required_effects))
         except Refused as error:
             raise Failed(str(error)) from error
 
 
-def _identity(slot: Slot, check: bool) -> tuple[int, int] | None:
+def _owner_ids(slot: Slot, check: bool) -> tuple[int, int] | None:
     """Return the UID and GID of the key's owner, or None in check mode if they do not exist yet."""
     try:
         return pwd.getpwnam(slot.owner).pw_uid, grp.getgrnam(slot.group).gr_gid
@@ -194,7 +194,7 @@ def _make_directory(path: Path) -> None:
 
 
 @contextlib.contextmanager
-def _alone(directory: Path, check: bool) -> Iterator[None]:
+def _lock(directory: Path, check: bool) -> Iterator[None]:
     """Lock the directory against concurrent calls. Process exit releases the lock."""
     if check and not directory.is_dir():
         yield
@@ -229,22 +229,22 @@ def _make_key(key: Path, owner: tuple[int, int] | None) -> None:
         ["openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256", "-out", str(temporary)],
         timeout=60,
     )
-    _set_access(temporary, owner, 0o600, check=False)
-    _settle(temporary, key)
+    _set_permissions(temporary, owner, 0o600, check=False)
+    _commit_file(temporary, key)
 
 
-def _put(path: Path, text: str, check: bool) -> list[str]:
+def _ensure_file(path: Path, text: str, check: bool) -> list[str]:
     """Ensure that a root-owned, world-readable file contains the text. Returns the path if that is a change."""
     if _is_file(path) and _read(path) == text:
-        return [str(path)] if _set_access(path, (0, 0), 0o644, check) else []
+        return [str(path)] if _set_permissions(path, (0, 0), 0o644, check) else []
     if not check:
         temporary = _temporary(path)
         temporary.unlink(missing_ok=True)
         descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o644)
         with os.fdopen(descriptor, "w") as file:
             file.write(text)
-        _set_access(temporary, (0, 0), 0o644, check=False)
-        _settle(temporary, path)
+        _set_permissions(temporary, (0, 0), 0o644, check=False)
+        _commit_file(temporary, path)
     return [str(path)]
 
 
@@ -252,7 +252,7 @@ def _temporary(path: Path) -> Path:
     return path.with_name(f".{path.name}.new")
 
 
-def _settle(temporary: Path, path: Path) -> None:
+def _commit_file(temporary: Path, path: Path) -> None:
     """Rename a complete file into place, syncing the contents before the rename and the directory after it."""
     _sync(temporary)
     temporary.replace(path)
@@ -267,7 +267,7 @@ def _sync(path: Path) -> None:
         os.close(descriptor)
 
 
-def _set_access(path: Path, owner: tuple[int, int] | None, mode: int, check: bool) -> bool:
+def _set_permissions(path: Path, owner: tuple[int, int] | None, mode: int, check: bool) -> bool:
     """Set a file's owner and mode, and return whether that is a change. owner is None if it does not exist yet."""
     status = path.lstat()
     same_owner = owner == (status.st_uid, status.st_gid)

@@ -38,7 +38,7 @@ class Port:
 
 
 @dataclass(frozen=True)
-class Question:
+class TrustCheck:
     """The input of a trust check.
 
     probes: PEM certificate, intermediate and key, by name: `probe`, from the CA under test; `current`, from the current
@@ -50,12 +50,12 @@ class Question:
     issuer: str
 
     @classmethod
-    def of(cls, payload: Mapping[str, Any]) -> Question:
+    def of(cls, payload: Mapping[str, Any]) -> TrustCheck:
         """Parse the controller's payload."""
         return cls(tuple(Port(**port) for port in payload["ports"]), payload["probes"], payload["issuer"])
 
 
-def accepted(request: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
+def check_accepted(request: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
     """Return the files and ports of this host that do not trust the probe; empty if all of them do.
 
     All three checks retry for up to `seconds`, because a unit that was just reloaded may need a moment.
@@ -75,17 +75,17 @@ def accepted(request: Question, seconds: float = 30, base: Path = BASE) -> list[
             if reason
         ]
 
-    return _asked(request, find_problems, seconds)
+    return _retry_check(request, find_problems, seconds)
 
 
-def served(request: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
+def check_served(request: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
     """Return the files and ports of this host that still have a certificate from a CA other than the current one."""
 
     def find_problems(files: Mapping[str, Path]) -> list[str]:
         problems = [
             f"{leaf}: was issued by another CA, and no service renews it; delete it if it is no longer needed"
             for leaf in leaves(base)
-            if not _verified(["-partial_chain", "-trusted", str(files["issuer"])], leaf)
+            if not _verifies(["-partial_chain", "-trusted", str(files["issuer"])], leaf)
         ]
         return problems + [
             f"{port.name}: {reason}"
@@ -94,10 +94,10 @@ def served(request: Question, seconds: float = 30, base: Path = BASE) -> list[st
             if reason
         ]
 
-    return _asked(request, find_problems, seconds)
+    return _retry_check(request, find_problems, seconds)
 
 
-def refused(question: Question, seconds: float = 30, base: Path = BASE) -> list[str]:
+def check_rejected(question: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
     """Return the files and ports of this host that still trust the probe; empty if none do.
 
     A port that accepts a certificate from an unknown CA does not verify clients. A port that rejects even the current
@@ -113,7 +113,7 @@ def refused(question: Question, seconds: float = 30, base: Path = BASE) -> list[
                 problems.append(f"{port.name}: still accepts a certificate from the old CA")
         return problems
 
-    return _asked(question, find_problems, seconds)
+    return _retry_check(question, find_problems, seconds)
 
 
 def bundles(base: Path) -> list[Path]:
@@ -128,7 +128,7 @@ def leaves(base: Path) -> list[Path]:
 
 def trusts(bundle: Path, chain: Path) -> bool:
     """Return whether a CA bundle verifies a chain. A missing bundle verifies nothing."""
-    return bundle.is_file() and _verified(["-CAfile", str(bundle), "-untrusted", str(chain)], chain)
+    return bundle.is_file() and _verifies(["-CAfile", str(bundle), "-untrusted", str(chain)], chain)
 
 
 def handshake(port: Port, client: Path, issuer: str = "", timeout: float = 5) -> str:
@@ -169,17 +169,19 @@ def _offers_tls(plain: socket.socket) -> bool:
         return False
 
 
-def _verified(options: Sequence[str], chain: Path) -> bool:
+def _verifies(options: Sequence[str], chain: Path) -> bool:
     return run(["openssl", "verify", "-no-CApath", "-no-CAstore", *options, str(chain)], check=False).status == 0
 
 
-def _asked(request: Question, find_problems: Callable[[Mapping[str, Path]], list[str]], seconds: float) -> list[str]:
-    with _laid_down({**request.probes, "issuer": request.issuer}) as files:
+def _retry_check(
+    request: TrustCheck, find_problems: Callable[[Mapping[str, Path]], list[str]], seconds: float
+) -> list[str]:
+    with _temporary_files({**request.probes, "issuer": request.issuer}) as files:
         return until(lambda: find_problems(files), seconds, pause=1)
 
 
 @contextmanager
-def _laid_down(texts: Mapping[str, str]) -> Iterator[dict[str, Path]]:
+def _temporary_files(texts: Mapping[str, str]) -> Iterator[dict[str, Path]]:
     """Write the strings to temporary files for tools that need a path, in a directory that only root can access."""
     with tempfile.TemporaryDirectory(prefix="holdfast-trust-") as directory:
         files = {name: Path(directory, f"{name}.pem") for name in texts}

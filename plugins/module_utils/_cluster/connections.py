@@ -15,10 +15,12 @@ if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
 #: Describes the connections that a rotation waits for.
-BEFORE = "connections opened before the password was rotated are still open"
+STALE_CONNECTIONS = "connections opened before the password was rotated are still open"
 
 
-def gone(module: AnsibleModule, list_connections: Callable[[], list[str]], message: str = BEFORE) -> None:
+def wait_until_closed(
+    module: AnsibleModule, list_connections: Callable[[], list[str]], message: str = STALE_CONNECTIONS
+) -> None:
     """Wait until no connections remain or the module's timeout expires, then exit the module with those left."""
     seconds = 0 if module.check_mode else module.params["timeout"]
     try:

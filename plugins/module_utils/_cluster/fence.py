@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 ROOT = Path("/var/lib/holdfast/rotation")
 
 
-class Held(Failed):
+class LeaseHeld(Failed):
     """Another controller holds the rotation lease; `holder` is its name."""
 
     def __init__(self, holder: str, reason: str) -> None:
@@ -40,7 +40,7 @@ class Lease:
     until: float
 
 
-def judge(held: Lease | None, wanted: Lease, now: float, gone: frozenset[str] | None) -> str:
+def refusal_reason(held: Lease | None, wanted: Lease, now: float, gone: frozenset[str] | None) -> str:
     """Return why the requested lease is refused, or an empty string if it is granted.
 
     now: Unix time. gone: controllers known to have exited; None means any controller.
@@ -60,7 +60,7 @@ def judge(held: Lease | None, wanted: Lease, now: float, gone: frozenset[str] | 
     return ""
 
 
-def take(owner: str, wanted: Lease, *, gone: frozenset[str] | None = frozenset(), root: Path = ROOT) -> None:
+def acquire(owner: str, wanted: Lease, *, gone: frozenset[str] | None = frozenset(), root: Path = ROOT) -> None:
     """Record the lease on this host. Raises Held if another controller holds it, Failed if it cannot be stored."""
     if not re.fullmatch(r"[a-z][a-z0-9_]*", owner):
         raise Failed(f"owner: {owner!r} is not a valid name for an owner of secrets")
@@ -70,9 +70,9 @@ def take(owner: str, wanted: Lease, *, gone: frozenset[str] | None = frozenset()
         with (root / ".lock").open("w", encoding="utf-8") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             held = _read(path)
-            refusal = judge(held, wanted, time.time(), gone)
+            refusal = refusal_reason(held, wanted, time.time(), gone)
             if held and refusal:
-                raise Held(held.controller, refusal)
+                raise LeaseHeld(held.controller, refusal)
             durable.write(path, json.dumps(asdict(wanted)))
     except OSError as error:
         raise Failed(f"{path}: cannot store the rotation lease on this host: {error.strerror}") from error

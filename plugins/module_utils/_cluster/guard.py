@@ -19,14 +19,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
 #: Seconds to wait for a blocking reason to clear before refusing: a member that has just started is not in sync yet.
-PATIENCE = 20
+GRACE_PERIOD = 20
 #: Seconds that the leader waits so that other members of the same run can queue for the lock first.
-COURTESY = 4
+LEADER_DELAY = 4
 #: Seconds for a switchover, until the old leader is in sync again: it archives its last WAL before it exits.
-HAND_OVER = 300
+SWITCHOVER_TIMEOUT = 300
 
 
-class Passing(str):
+class TransientReason(str):
     """A reason that clears by itself, such as relocating shards. It gets the same timeout as a starting member."""
 
     __slots__ = ()
@@ -47,7 +47,7 @@ class State(Protocol):
     def down(self, name: str) -> bool:
         """Return whether the member is down, in which case stopping it is harmless."""
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the member is the leader."""
 
     def reasons(self, name: str) -> list[str]:
@@ -71,7 +71,7 @@ class Adapter(Protocol):
     def load(self) -> State:
         """Load the cluster state. Read errors become part of the state."""
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Make `successor` the leader. Raises Failed if the switchover fails."""
 
 
@@ -90,14 +90,16 @@ class Preparing(Protocol):
 
 
 @runtime_checkable
-class Owed(Protocol):
+class HasPendingEffects(Protocol):
     """An adapter whose members can have a pending restart or reload that no file change indicates."""
 
     def overdue(self, name: str) -> dict[str, str]:
         """Map each affected unit to reload or restart."""
 
 
-def ask(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, transient_timeout: float = PATIENCE) -> State:
+def wait_until_stoppable(
+    adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, transient_timeout: float = GRACE_PERIOD
+) -> State:
     """Wait until the member can be stopped, and return that state.
 
     Raises Refused if blocking reasons persist for longer than GRACE_PERIOD, or transient ones for longer than
@@ -110,13 +112,15 @@ def ask(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, transient_
         if not reasons:
             return state
         elapsed = clock.now() - start
-        transient = all(isinstance(reason, Passing) for reason in reasons)
-        if elapsed >= max(PATIENCE, transient_timeout) or (elapsed >= PATIENCE and not transient and not lock.coming()):
+        transient = all(isinstance(reason, TransientReason) for reason in reasons)
+        if elapsed >= max(GRACE_PERIOD, transient_timeout) or (
+            elapsed >= GRACE_PERIOD and not transient and not lock.starting_members()
+        ):
             raise Refused(name, reasons)
         clock.sleep(1)
 
 
-def foresee(adapter: Adapter, lock: Lock, name: str) -> list[str]:
+def predict_refusal(adapter: Adapter, lock: Lock, name: str) -> list[str]:
     """Return the reasons why a run could not stop the member now, without locking or waiting.
 
     Used in check mode.
@@ -126,20 +130,20 @@ def foresee(adapter: Adapter, lock: Lock, name: str) -> list[str]:
         return []
     reasons = state.reasons(name)
     try:
-        holder = lock.look()
+        holder = lock.current_holder()
     except Failed as error:
         return [*reasons, f"cannot access the cluster lock in etcd: {error}"]
     return [*reasons, f"another controller is active: {holder}"] if holder else reasons
 
 
-def settle(adapter: Adapter, name: str, before: State | None, seconds: float, clock: Clock = REAL) -> None:
+def wait_for_sync(adapter: Adapter, name: str, before: State | None, seconds: float, clock: Clock = REAL) -> None:
     """Wait until the member is in sync (again, if `before` is set). Raises Failed with the reasons why it is not."""
     pending = until(lambda: adapter.load().missing(name, before), seconds, 1, clock)
     if pending:
         raise Failed(f"{name} is not back in sync after {seconds:g} s: {'; '.join(pending)}")
 
 
-def turn(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> None:
+def acquire_lock(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> None:
     """Acquire the lock. The leader waits for the other members of its run, so that leadership moves only once.
 
     Raises Failed, naming the holder, if another controller does not release the lock.
@@ -148,8 +152,8 @@ def turn(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> None:
     start = clock.now()
     foreign_since: float | None = None
     while True:
-        early = clock.now() - start < COURTESY
-        if (early or (not adapter.leaders and lock.others())) and adapter.load().leads(name):
+        early = clock.now() - start < LEADER_DELAY
+        if (early or (not adapter.leaders and lock.waiting_members())) and adapter.load().is_leader(name):
             clock.sleep(1)
             continue
         holder = lock.take()
@@ -164,22 +168,24 @@ def turn(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> None:
         clock.sleep(1)
 
 
-def hand_over(adapter: Adapter, lock: Lock, name: str, state: State, clock: Clock = REAL) -> tuple[State, str]:
+def switch_over(adapter: Adapter, lock: Lock, name: str, state: State, clock: Clock = REAL) -> tuple[State, str]:
     """Move the leadership away from the member, if it is the leader and there is a candidate.
 
     Returns the resulting state, in which the member can be stopped, and the new leader (empty if there was no change).
     """
-    successor = state.successor(name) if state.leads(name) else ""
+    successor = state.successor(name) if state.is_leader(name) else ""
     if not successor:
         return state, ""
-    adapter.hand_over(name, successor)
-    deadline = clock.now() + HAND_OVER
-    while adapter.load().leads(name):
+    adapter.switch_over(name, successor)
+    deadline = clock.now() + SWITCHOVER_TIMEOUT
+    while adapter.load().is_leader(name):
         if clock.now() >= deadline:
-            raise Failed(f"{name} is still the leader {HAND_OVER} s after the switchover to {successor} was requested")
+            raise Failed(
+                f"{name} is still the leader {SWITCHOVER_TIMEOUT} s after the switchover to {successor} was requested"
+            )
         clock.sleep(0.5)
-    settle(adapter, name, state, HAND_OVER, clock)  # the old leader restarts, and is down until then
-    return ask(adapter, lock, name, clock), successor
+    wait_for_sync(adapter, name, state, SWITCHOVER_TIMEOUT, clock)  # the old leader restarts, and is down until then
+    return wait_until_stoppable(adapter, lock, name, clock), successor
 
 
 @dataclass(frozen=True)
@@ -209,17 +215,17 @@ def stop(adapter: Adapter, lock: Lock, wish: Stop, act: Callable[[], None], cloc
     successor = ""
     with lock:
         try:
-            turn(adapter, lock, wish.name, clock)
+            acquire_lock(adapter, lock, wish.name, clock)
         except Refused:
             raise
         except Failed as error:  # a full etcd cannot store the lock, so also report that it is full
             raise Refused(wish.name, [*adapter.load().reasons(wish.name), str(error)]) from error
-        state = ask(adapter, lock, wish.name, clock, wish.timeout)
+        state = wait_until_stoppable(adapter, lock, wish.name, clock, wish.timeout)
         if wish.leader:
-            state, successor = hand_over(adapter, lock, wish.name, state, clock)
-        lock.insist()
+            state, successor = switch_over(adapter, lock, wish.name, state, clock)
+        lock.confirm_held()
         with adapter.away(wish.name, returns=wish.returns) if isinstance(adapter, Preparing) else nullcontext():
             act()
         if wish.returns:
-            settle(adapter, wish.name, state, wish.timeout, clock)
+            wait_for_sync(adapter, wish.name, state, wish.timeout, clock)
     return successor

@@ -27,14 +27,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     NOT_FOUND,
     Client,
     Refused,
-    end_lease,
-    plain,
-    text,
+    decode_field,
+    encode_field,
+    revoke_lease,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Lease TTL in seconds.
-LEASE = 30
+LEASE_TTL = 30
 
 
 @dataclass(frozen=True)
@@ -62,7 +62,7 @@ class Lock:
     def __init__(self, client: Client, keeper: Client, prefix: str, controller: str, host: str) -> None:
         """Store the etcd clients and the identity of the requester."""
         self.client, self.keeper, self.prefix = client, keeper, prefix
-        self.patience: float = LEASE + 10
+        self.patience: float = LEASE_TTL + 10
         self.me = Holder(controller, host, os.getpid(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         self._lease = ""
         self._end = threading.Event()
@@ -78,17 +78,17 @@ class Lock:
         self._end.set()
         if kind and self._stopping:
             with contextlib.suppress(Failed):
-                value = text(json.dumps(asdict(self.me)))
-                self.client.post("kv/put", {"key": text(f"{self.prefix}failed"), "value": value})
+                value = encode_field(json.dumps(asdict(self.me)))
+                self.client.post("kv/put", {"key": encode_field(f"{self.prefix}failed"), "value": value})
         if self._lease:
             with contextlib.suppress(Failed):
-                end_lease(self.client, self._lease)
+                revoke_lease(self.client, self._lease)
             self._lease = ""
 
     def announce(self) -> None:
         """Queue for the lock. Raises Failed if etcd is unreachable."""
         try:
-            self._tell("waiting")
+            self._publish("waiting")
         except Failed as error:
             raise Failed(f"cannot access the cluster lock in etcd: {error}") from error
 
@@ -97,37 +97,37 @@ class Lock:
         """Notify the other members that this one is starting, if etcd is reachable."""
         try:
             with contextlib.suppress(Failed):
-                self._tell("starting")
+                self._publish("starting")
             yield
         finally:
             self.__exit__()
 
-    def coming(self) -> list[str]:
+    def starting_members(self) -> list[str]:
         """Return the other members that are starting, if etcd is reachable."""
         with contextlib.suppress(Failed):
-            return self._told("starting")
+            return self._members_with_status("starting")
         return []
 
-    def _tell(self, what: str) -> None:
+    def _publish(self, what: str) -> None:
         self._grant()
         key, value = f"{self.prefix}{what}/{self.me.host}", json.dumps(asdict(self.me))
-        self.client.post("kv/put", {"key": text(key), "value": text(value), "lease": self._lease})
+        self.client.post("kv/put", {"key": encode_field(key), "value": encode_field(value), "lease": self._lease})
 
     def _grant(self) -> None:
-        self._keep(str(self.client.post("lease/grant", {"TTL": LEASE})["ID"]))
+        self._start_renewal(str(self.client.post("lease/grant", {"TTL": LEASE_TTL})["ID"]))
 
-    def _keep(self, lease: str) -> None:
+    def _start_renewal(self, lease: str) -> None:
         """Start renewing a lease in the background."""
         self._end.set()
         self._lease, self._end, self._renewed = lease, threading.Event(), time.monotonic()
         threading.Thread(target=self._renew, args=(lease, self._end), daemon=True).start()
 
     def _renew(self, lease: str, end: threading.Event) -> None:
-        while not end.wait(LEASE / 6):
+        while not end.wait(LEASE_TTL / 6):
             with contextlib.suppress(Failed):
-                self._alive(self.keeper, lease)
+                self._renew_once(self.keeper, lease)
 
-    def _alive(self, client: Client, lease: str) -> bool:
+    def _renew_once(self, client: Client, lease: str) -> bool:
         """Renew a lease once, and return whether it was still valid."""
         response = client.post("lease/keepalive", {"ID": lease}).get("result", {})
         if int(response.get("TTL", 0)) <= 0:
@@ -135,22 +135,26 @@ class Lock:
         self._renewed = time.monotonic()
         return True
 
-    def insist(self) -> None:
+    def confirm_held(self) -> None:
         """Mark the member as stopping. Raises Failed if the lease may have expired: the lock may have a new holder."""
-        if time.monotonic() - self._renewed > LEASE * 0.8:
+        if time.monotonic() - self._renewed > LEASE_TTL * 0.8:
             raise Failed("the cluster lock in etcd was lost: its lease could not be renewed")
         self._stopping = True
 
-    def others(self) -> list[str]:
+    def waiting_members(self) -> list[str]:
         """Return the other members that are queued for the lock."""
-        return self._told("waiting")
+        return self._members_with_status("waiting")
 
-    def _told(self, what: str) -> list[str]:
+    def _members_with_status(self, what: str) -> list[str]:
         """Return the other members that have published this status."""
         start = f"{self.prefix}{what}/"
-        body = {"key": text(start), "range_end": text(start[:-1] + chr(ord("/") + 1)), "keys_only": True}
+        body = {
+            "key": encode_field(start),
+            "range_end": encode_field(start[:-1] + chr(ord("/") + 1)),
+            "keys_only": True,
+        }
         entries = self.client.post("kv/range", body).get("kvs", ())
-        names = (plain(item["key"]).removeprefix(start) for item in entries)
+        names = (decode_field(item["key"]).removeprefix(start) for item in entries)
         return sorted(name for name in names if name != self.me.host)
 
     def take(self) -> Holder | None:
@@ -171,8 +175,8 @@ class Lock:
         return holder
 
     def _take(self) -> Holder | None:
-        key = text(f"{self.prefix}lock")
-        put = {"key": key, "value": text(json.dumps(asdict(self.me))), "lease": self._lease}
+        key = encode_field(f"{self.prefix}lock")
+        put = {"key": key, "value": encode_field(json.dumps(asdict(self.me))), "lease": self._lease}
         response = self.client.post(
             "kv/txn",
             {
@@ -206,8 +210,8 @@ class Lock:
                 continue
             holder, lease = current
             if self.same_run(holder):
-                if self._alive(self.client, lease):
-                    self._keep(lease)
+                if self._renew_once(self.client, lease):
+                    self._start_renewal(lease)
                     return
                 sleep(1)
                 continue
@@ -220,23 +224,23 @@ class Lock:
         """End a step. The next step of this run must start within one lease TTL."""
         self._end.set()
         with contextlib.suppress(Failed):
-            self._alive(self.client, self._lease)
+            self._renew_once(self.client, self._lease)
         self._lease = ""
 
     def release(self) -> None:
         """Release the lock that the steps of this run held."""
         current = self._read("lock")
         if current and self.same_run(current[0]):
-            end_lease(self.client, current[1])
+            revoke_lease(self.client, current[1])
 
-    def look(self) -> Holder | None:
+    def current_holder(self) -> Holder | None:
         """Return the lock holder without acquiring the lock. Raises Failed if etcd is unreachable."""
         current = self._read("lock")
         return current[0] if current else None
 
     def _read(self, key: str) -> tuple[Holder, str] | None:
         """Return the holder stored in a key, and the lease that the key is bound to."""
-        entries = self.client.post("kv/range", {"key": text(f"{self.prefix}{key}")}).get("kvs", ())
+        entries = self.client.post("kv/range", {"key": encode_field(f"{self.prefix}{key}")}).get("kvs", ())
         return (_holder(entries[0]), str(entries[0].get("lease", "0"))) if entries else None
 
     def same_run(self, holder: Holder) -> bool:
@@ -262,11 +266,11 @@ class Unlocked(Lock):
         """Do nothing: no other member is waiting."""
         yield
 
-    def coming(self) -> list[str]:
+    def starting_members(self) -> list[str]:
         """Return no members: none starts concurrently."""
         return []
 
-    def insist(self) -> None:
+    def confirm_held(self) -> None:
         """Do nothing: there is no lock to lose."""
 
     def leave(self) -> None:
@@ -275,20 +279,20 @@ class Unlocked(Lock):
     def release(self) -> None:
         """Do nothing: there is no lease to revoke."""
 
-    def others(self) -> list[str]:
+    def waiting_members(self) -> list[str]:
         """Return no members: there is no queue."""
         return []
 
     def take(self) -> None:
         """Succeed immediately."""
 
-    def look(self) -> None:
+    def current_holder(self) -> None:
         """Return None: there is no holder."""
 
 
 def _holder(entry: dict[str, Any]) -> Holder:
     """Parse the holder from a key-value entry."""
     try:
-        return Holder(**json.loads(plain(entry["value"])))
+        return Holder(**json.loads(decode_field(entry["value"])))
     except (KeyError, TypeError, ValueError):
         return Holder("", "an unknown member", 0, "an unknown time")

@@ -16,12 +16,12 @@ import urllib.request
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
+from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 #: Properties that list the units which start a unit.
 STARTERS = ("WantedBy", "RequiredBy", "TriggeredBy", "UpheldBy")
-STRENGTH = {"none": 0, "reload": 1, "restart": 2}
+EFFECT_PRIORITY = {"none": 0, "reload": 1, "restart": 2}
 
 
 @dataclass(frozen=True)
@@ -41,12 +41,12 @@ class Unit:
     starters: str = ""
 
     @property
-    def forgotten(self) -> bool:
+    def lacks_autostart(self) -> bool:
         """Whether the unit would not start after a reboot: it cannot be enabled, and no other unit wants it."""
         return self.enabled == "static" and self.kind != "oneshot" and not self.starters
 
     @property
-    def runs(self) -> bool:
+    def is_running(self) -> bool:
         """Whether the unit is active, is becoming active, or is a finished oneshot such as a timer's service."""
         finished = self.kind == "oneshot" and self.remains == "no" and self.active != "failed"
         return self.active in ("active", "activating", "reloading") or finished
@@ -85,13 +85,13 @@ def plan(units: Sequence[Unit], effects: Mapping[str, str]) -> list[Step]:
     restart.
     """
     steps: list[Step] = []
-    invalid = {unit: effect for unit, effect in effects.items() if effect not in STRENGTH}
+    invalid = {unit: effect for unit, effect in effects.items() if effect not in EFFECT_PRIORITY}
     if invalid:
-        raise Failed(f"effects: {invalid} - an effect must be one of {', '.join(STRENGTH)}")
+        raise Failed(f"effects: {invalid} - an effect must be one of {', '.join(EFFECT_PRIORITY)}")
     for unit in units:
         if unit.enabled in ("disabled", "") and unit.load != "masked":
             steps.append(Step("enable", unit.name))
-        if not unit.runs:
+        if not unit.is_running:
             steps.append(Step("start", unit.name))
         elif effects.get(unit.name, "none") != "none":
             steps.append(Step(effects[unit.name], unit.name))
@@ -137,11 +137,11 @@ def read_units(names: Sequence[str]) -> list[Unit]:
     return parse_units(names, run(["systemctl", "show", "-p", ",".join(properties), "--", *names]).out)
 
 
-def insist(units: Sequence[Unit]) -> None:
+def require_running(units: Sequence[Unit]) -> None:
     """Raise Failed if a unit is not running. With unmet conditions, a start succeeds but starts nothing."""
-    stopped = [unit.name for unit in units if not unit.runs]
+    stopped = [unit.name for unit in units if not unit.is_running]
     if stopped:
-        raise Failed("\n".join(f"{name} was started but is not running: {last_words(name)}" for name in stopped))
+        raise Failed("\n".join(f"{name} was started but is not running: {last_log_lines(name)}" for name in stopped))
 
 
 def opener(ready: Ready) -> urllib.request.OpenerDirector:
@@ -155,7 +155,7 @@ def opener(ready: Ready) -> urllib.request.OpenerDirector:
     return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=settings))
 
 
-def ask(ready: Ready, timeout: float = 5) -> str:
+def probe(ready: Ready, timeout: float = 5) -> str:
     """Run the readiness probe once. Returns an empty string if the member is ready, otherwise the reason."""
     try:
         request = urllib.request.Request(ready.url)  # noqa: S310 - the role supplies the URL
@@ -187,14 +187,14 @@ def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[
     return units, steps
 
 
-def carry_out(step: Step, timeout: float) -> None:
+def apply_step(step: Step, timeout: float) -> None:
     """Apply one step. Raises Failed with the unit's last log lines."""
     verb = ["reload-or-restart"] if step.verb == "reload" else [step.verb]
     result = run(["systemctl", *verb, "--", step.unit], timeout=timeout, check=False)
     if result.status and step.verb in ("restart", "reload") and read_units([step.unit])[0].load == "not-found":
         # The bundle removed the unit, so stop its remaining processes.
         result = run(["systemctl", "stop", "--", step.unit], timeout=timeout, check=False)
-        if not read_units([step.unit])[0].runs:
+        if not read_units([step.unit])[0].is_running:
             return
     if result.status:
-        raise Failed(f"{step.unit}: {step.verb} failed: {result.err.strip()}\n{last_words(step.unit)}")
+        raise Failed(f"{step.unit}: {step.verb} failed: {result.err.strip()}\n{last_log_lines(step.unit)}")

@@ -20,7 +20,7 @@ ACCESS: dict[str, dict[str, Any]] = {
     "password": {"type": "str", "required": True, "no_log": True},
 }
 #: Timeout in seconds for a request about a single object.
-SOON = 10
+REQUEST_TIMEOUT = 10
 
 
 class Refused(Failed):
@@ -36,7 +36,7 @@ class Unreachable(Failed):
     """No member responded, or none that could serve the request."""
 
 
-class Unsure(Unreachable):
+class OutcomeUnknown(Unreachable):
     """The response was lost, so the request may have been applied. The caller must check."""
 
 
@@ -50,15 +50,17 @@ class Client(rest.Client):
         super().__init__(list(members.values()), ca_path=ca, username=user, password=password)
         self.members, self.ca = dict(members), ca
 
-    def ask(self, member: str, path: str, *, method: str = "GET", body: object = None, seconds: float = SOON) -> Any:
+    def request_member(
+        self, member: str, path: str, *, method: str = "GET", body: object = None, seconds: float = REQUEST_TIMEOUT
+    ) -> Any:
         """Send one request to a member and decode the response. Raises Refused, Unreachable or OutcomeUnknown."""
         try:
             return self.request(self.members[member], f"{self.root}{path}", method=method, body=body, timeout=seconds)
         except rest.FailedError as error:
             raise Refused(str(error), error.status) from error
-        except rest.LostError as error:
-            raise Unsure(str(error)) from error
-        except rest.AbsentError as error:
+        except rest.ResponseLostError as error:
+            raise OutcomeUnknown(str(error)) from error
+        except rest.UnreachableError as error:
             raise Unreachable(str(error)) from error
 
 

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import Ready, ask
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import Ready, probe
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 
@@ -27,7 +27,7 @@ class State:
         """Return whether the member is not ready."""
         return bool(self.answers[name])
 
-    def leads(self, name: str) -> bool:  # noqa: ARG002 - the interface
+    def is_leader(self, name: str) -> bool:  # noqa: ARG002 - the interface
         """Return False: there is no leader."""
         return False
 
@@ -63,7 +63,7 @@ class Adapter:
 
     def load(self) -> State:
         """Probe each member once."""
-        return State({name: ask(ready) for name, ready in self.members.items()}, self._objections())
+        return State({name: probe(ready) for name, ready in self.members.items()}, self._objections())
 
     def _objections(self) -> list[str]:
         if not self.program:
@@ -77,11 +77,11 @@ class Adapter:
             return [f"{self.program[0]} exited with status {result.status}: {result.err.strip()[-300:]}"]
         return lines
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Do nothing: there is no leader."""
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     files = {name: options["access"][name] for name in ("ca", "certificate", "key")}
     return Adapter({name: Ready(url, **files) for name, url in options["members"].items()}, options["program"])

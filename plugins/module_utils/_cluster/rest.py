@@ -29,11 +29,11 @@ class FailedError(Exception):
         self.status = status
 
 
-class AbsentError(Exception):
+class UnreachableError(Exception):
     """The address is unreachable: connection refused, no route, unknown host name or timeout."""
 
 
-class LostError(AbsentError):
+class ResponseLostError(UnreachableError):
     """The request was sent but got no response, so it may or may not have been applied."""
 
 
@@ -124,11 +124,11 @@ class Client:
             reason = getattr(error, "reason", error)
             if isinstance(error, ssl.SSLError) or isinstance(reason, ssl.SSLError):
                 raise FailedError(f"{url}: TLS: {reason}") from error
-            raise AbsentError(f"{url}: {reason}") from error
+            raise UnreachableError(f"{url}: {reason}") from error
         except FileNotFoundError as error:  # a local certificate file
-            raise AbsentError(f"{url}: {error}") from error
+            raise UnreachableError(f"{url}: {error}") from error
         except (OSError, http.client.HTTPException) as error:
-            raise LostError(f"{url}: {error or 'timed out'}") from error
+            raise ResponseLostError(f"{url}: {error or 'timed out'}") from error
         except ValueError as error:
             raise FailedError(f"{url}: the response to {method} {path} is not JSON: {error}") from error
 
@@ -147,13 +147,13 @@ class Client:
         """
         deadline = time.monotonic() + patience
         while True:
-            errors: list[AbsentError | FailedError] = []
+            errors: list[UnreachableError | FailedError] = []
             for url in self.urls:
                 try:
                     return url, self.request(url, path, timeout=timeout)
-                except (AbsentError, FailedError) as error:
+                except (UnreachableError, FailedError) as error:
                     errors.append(error)
             if time.monotonic() >= deadline:
-                absent = all(isinstance(error, AbsentError) for error in errors)
+                absent = all(isinstance(error, UnreachableError) for error in errors)
                 raise UnavailableError([str(error) for error in errors], absent=absent)
             sleep(1)

@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 DPKG_INFO = Path("/var/lib/dpkg/info")
 #: Free bytes required on the file systems that packages are installed to, in addition to apt's own requirement.
-ROOM = 512 * 1024 * 1024
+MIN_FREE_BYTES = 512 * 1024 * 1024
 
 
 @dataclass(frozen=True)
@@ -36,7 +36,7 @@ class Package:
 
 
 @dataclass(frozen=True)
-class Due:
+class Pending:
     """Pending work: packages mapped to `old version -> new version`, and the units to restart, in order."""
 
     packages: Mapping[str, str] = field(default_factory=dict)
@@ -58,7 +58,7 @@ def parse_policy(text: str) -> dict[str, tuple[str, str]]:
     return policy
 
 
-def decide(packages: Sequence[Package], owners: Mapping[str, str], started: Mapping[str, float]) -> Due:
+def decide(packages: Sequence[Package], owners: Mapping[str, str], started: Mapping[str, float]) -> Pending:
     """Return the pending work. Raises Failed if a package must not be upgraded to its candidate.
 
     owners: the unit that runs each package. started: each unit's start time (Unix time; 0 if it is not running), in
@@ -77,7 +77,7 @@ def decide(packages: Sequence[Package], owners: Mapping[str, str], started: Mapp
         owners[package.name] for package in packages if 0 < started.get(owners[package.name], 0) < package.unpacked
     }
     stale |= {owners[name] for name in newer}
-    return Due(newer, [unit for unit in started if unit in stale])
+    return Pending(newer, [unit for unit in started if unit in stale])
 
 
 def started(shown: str, unit: str) -> float:
@@ -97,7 +97,7 @@ def started(shown: str, unit: str) -> float:
     return 0.0
 
 
-def read(owners: Mapping[str, str], units: Sequence[str], options: Sequence[str] = ()) -> Due:
+def read(owners: Mapping[str, str], units: Sequence[str], options: Sequence[str] = ()) -> Pending:
     """Query apt, dpkg and systemd for pending work. options: apt options. Raises Failed."""
     policy = parse_policy(run(["apt-cache", *options, "policy", *owners]).out)
     packages = [Package(name, *policy.get(name, ("", "")), unpacked=_unpacked(name)) for name in owners]
@@ -111,7 +111,7 @@ def _unpacked(name: str) -> float:
     return max((path.stat().st_mtime for path in paths if path.exists()), default=0.0)
 
 
-def foresee(owners: Mapping[str, str], units: Sequence[str]) -> Due:
+def preview(owners: Mapping[str, str], units: Sequence[str]) -> Pending:
     """Return the pending work according to fresh package lists, without changing the host's lists. Raises Failed."""
     with tempfile.TemporaryDirectory() as lists:
         Path(lists).chmod(0o755)  # apt downloads as its own user
@@ -120,14 +120,14 @@ def foresee(owners: Mapping[str, str], units: Sequence[str]) -> Due:
         return read(owners, units, options)
 
 
-def fetch(owners: Mapping[str, str], units: Sequence[str]) -> Due:
+def fetch(owners: Mapping[str, str], units: Sequence[str]) -> Pending:
     """Update the package lists and download the pending packages without installing them. Raises Failed."""
     host_packages.apt("update", "--error-on=any")
     pending = read(owners, units)
     for path in ("/usr", "/var"):
         free = os.statvfs(path).f_bavail * os.statvfs(path).f_frsize
-        if pending.packages and free < ROOM:
-            raise Failed(f"{path} has {free >> 20} MiB free; an upgrade needs {ROOM >> 20} MiB")
+        if pending.packages and free < MIN_FREE_BYTES:
+            raise Failed(f"{path} has {free >> 20} MiB free; an upgrade needs {MIN_FREE_BYTES >> 20} MiB")
     if pending.packages:
         host_packages.apt("--download-only", "--only-upgrade", "install", *pending.packages)
     return pending
@@ -136,7 +136,7 @@ def fetch(owners: Mapping[str, str], units: Sequence[str]) -> Due:
 def install(names: Iterable[str]) -> None:
     """Upgrade packages to their candidates without stopping or starting any service. Raises Failed."""
     arguments = ["--only-upgrade", "install", *names]
-    with host_packages.services_stay_down():
+    with host_packages.prevent_service_starts():
         if host_packages.apt(*arguments, timeout=1800, check=False).status:
             host_packages.configure()
             host_packages.apt(*arguments, timeout=1800)

@@ -27,9 +27,9 @@ ACCESS: dict[str, dict[str, Any]] = {
     "tokens": {"type": "list", "elements": "str", "default": [], "no_log": True},
 }
 #: The error from a server that has no leader (agent/structs/errors.go). The request had no effect.
-LEADERLESS = "No cluster leader"
+NO_LEADER_ERROR = "No cluster leader"
 #: The error for an unknown token.
-UNKNOWN = "ACL not found"
+ACL_NOT_FOUND = "ACL not found"
 
 
 class Refused(Failed):
@@ -44,7 +44,7 @@ class Unreachable(Failed):
     """No server responded, or none has a leader. The message lists each server with its error."""
 
 
-class Unsure(Failed):
+class UnknownOutcome(Failed):
     """The response to a write was lost. The write may have been applied, or may still be, so the caller must check."""
 
 
@@ -100,21 +100,23 @@ class Client:
         reasons = []
         for url in list(self.urls):
             try:
-                result = self._ask(url, method, target, data)
+                result = self._send(url, method, target, data)
             except _NotSentError as error:
                 reasons.append(f"{url}: {error}")
                 continue
             except (OSError, http.client.HTTPException) as error:
-                self._forget(url)
+                self._disconnect(url)
                 if method != "GET":
-                    raise Unsure(f"consul {url} did not report the outcome of {method} {endpoint}: {error}") from error
+                    raise UnknownOutcome(
+                        f"consul {url} did not report the outcome of {method} {endpoint}: {error}"
+                    ) from error
                 reasons.append(f"{url}: {error or type(error).__name__}")
                 continue
             except Refused as refusal:
-                if refusal.status < HTTPStatus.INTERNAL_SERVER_ERROR or UNKNOWN in str(refusal):
+                if refusal.status < HTTPStatus.INTERNAL_SERVER_ERROR or ACL_NOT_FOUND in str(refusal):
                     raise
-                if LEADERLESS not in str(refusal) and method != "GET":
-                    raise Unsure(f"{refusal}; the request may still have been applied") from refusal
+                if NO_LEADER_ERROR not in str(refusal) and method != "GET":
+                    raise UnknownOutcome(f"{refusal}; the request may still have been applied") from refusal
                 reasons.append(str(refusal))
                 continue
             self.urls.remove(url)
@@ -122,7 +124,7 @@ class Client:
             return result
         raise Unreachable(f"no Consul server could handle the request: {'; '.join(reasons)}")
 
-    def _ask(self, url: str, method: str, target: str, data: bytes | None) -> Any:
+    def _send(self, url: str, method: str, target: str, data: bytes | None) -> Any:
         connection = self._connection(url)
         headers = {"X-Consul-Token": self.token} if self.token else {}
         connection.request(method, target, data, headers)
@@ -141,9 +143,9 @@ class Client:
     def _connection(self, url: str) -> http.client.HTTPConnection:
         """Return the open connection to a server, or a new one if the server has closed it."""
         cached = self._open.get(url)
-        if cached and not _ended(cached):
+        if cached and not _is_closed(cached):
             return cached
-        self._forget(url)
+        self._disconnect(url)
         host = urlsplit(url)
         try:
             tls = ssl.create_default_context(cafile=self.ca)
@@ -154,7 +156,7 @@ class Client:
         self._open[url] = connection
         return connection
 
-    def _forget(self, url: str) -> None:
+    def _disconnect(self, url: str) -> None:
         connection = self._open.pop(url, None)
         if connection:
             connection.close()
@@ -164,7 +166,7 @@ class _NotSentError(Exception):
     """The connection failed, so the request was never sent."""
 
 
-def _ended(connection: http.client.HTTPConnection) -> bool:
+def _is_closed(connection: http.client.HTTPConnection) -> bool:
     """Return whether the server has closed an idle connection."""
     if connection.sock is None:
         return True

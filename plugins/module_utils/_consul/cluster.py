@@ -14,7 +14,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Timeout in seconds for a query about one server's local state.
-PATIENCE = 3
+QUERY_TIMEOUT = 3
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,7 @@ class Server:
         )
 
     @property
-    def unfit(self) -> str:
+    def health_problem(self) -> str:
         """The reason why the server is not a healthy voter; empty if it is one."""
         if not self.alive:
             return f"{self.name} is down"
@@ -67,7 +67,7 @@ class Server:
 
 
 @dataclass(frozen=True)
-class Reading:
+class ClusterView:
     """The local state of each declared member, and the cluster's view of its servers, by name.
 
     silent: unreachable members, with the error. alone: running members that belong to no cluster. deaf: members that
@@ -81,7 +81,7 @@ class Reading:
     deaf: frozenset[str] = frozenset()
     error: str = ""
 
-    def unfit(self, name: str) -> str:
+    def health_problem(self, name: str) -> str:
         """Return the reason why a server is not a healthy voter; empty if it is one.
 
         The cluster's view is a few seconds old, so the local state of a server that just died or started comes first.
@@ -90,7 +90,7 @@ class Reading:
             return f"{name} is unreachable: {self.silent[name]}"
         if name not in self.servers:
             return f"{name} has not joined the cluster"
-        return f"{name} has no contact with the leader yet" if name in self.deaf else self.servers[name].unfit
+        return f"{name} has no contact with the leader yet" if name in self.deaf else self.servers[name].health_problem
 
     @property
     def leader(self) -> str:
@@ -98,7 +98,7 @@ class Reading:
         return next((server.name for server in self.servers.values() if server.leader), "")
 
 
-def admitted(client: Client, tokens: Sequence[str]) -> str:
+def select_token(client: Client, tokens: Sequence[str]) -> str:
     """Return the first token that the cluster accepts, and set it on the client; empty if it accepts none.
 
     During a rotation or after a restore, this may not be the current token.
@@ -108,7 +108,7 @@ def admitted(client: Client, tokens: Sequence[str]) -> str:
         try:
             client.get(path("acl/token/self"))
         except consul.Refused as refusal:
-            if consul.UNKNOWN not in str(refusal):
+            if consul.ACL_NOT_FOUND not in str(refusal):
                 raise
         else:
             return token
@@ -117,49 +117,49 @@ def admitted(client: Client, tokens: Sequence[str]) -> str:
 
 
 @dataclass(frozen=True)
-class Answer:
+class ServerStatus:
     """A server's local state: the Raft peers in its own data, and its current leader."""
 
     peers: Sequence[str]
     leader: str
 
 
-def ask(url: str, access: Access) -> Answer | str:
+def query_server(url: str, access: Access) -> ServerStatus | str:
     """Query one server's local state, which needs no leader. Return the error message if the server is unreachable."""
     try:
-        with Client([url], ca=access.ca, timeout=PATIENCE) as client:
+        with Client([url], ca=access.ca, timeout=QUERY_TIMEOUT) as client:
             peers = client.get(path("status/peers"), stale="") or ()
-            return Answer(list(peers), client.get(path("status/leader"), stale="") or "")
+            return ServerStatus(list(peers), client.get(path("status/leader"), stale="") or "")
     except Failed as error:
         return str(error)
 
 
-def joining(view: Reading) -> list[str]:
+def pending_voters(view: ClusterView) -> list[str]:
     """Return a reason for each running member that is not a healthy voter yet."""
     reachable = [name for name in view.members if name not in view.silent]
-    return [reason for name in reachable if (reason := view.unfit(name))]
+    return [reason for name in reachable if (reason := view.health_problem(name))]
 
 
-def read(members: Mapping[str, str], access: Access) -> Reading:
+def read(members: Mapping[str, str], access: Access) -> ClusterView:
     """Query each member (name to URL), then read the cluster state through one that responds."""
-    results = {name: ask(url, access) for name, url in members.items()}
+    results = {name: query_server(url, access) for name, url in members.items()}
     unreachable = {name: status for name, status in results.items() if isinstance(status, str)}
-    statuses = {name: status for name, status in results.items() if isinstance(status, Answer)}
+    statuses = {name: status for name, status in results.items() if isinstance(status, ServerStatus)}
     unjoined = frozenset(name for name, status in statuses.items() if not status.peers)
     leaderless = frozenset(name for name, status in statuses.items() if not status.leader)
     reachable_urls = [url for name, url in members.items() if name not in unreachable]
     if not reachable_urls:
-        return Reading(list(members), unreachable, error="; ".join(unreachable.values()))
+        return ClusterView(list(members), unreachable, error="; ".join(unreachable.values()))
     with access.client(reachable_urls) as client:
         try:
             if len(access.tokens) > 1:
-                admitted(client, access.tokens)
+                select_token(client, access.tokens)
             health = client.health()
         except Unreachable as error:
-            return Reading(list(members), unreachable, alone=unjoined, deaf=leaderless, error=str(error))
+            return ClusterView(list(members), unreachable, alone=unjoined, deaf=leaderless, error=str(error))
         except Failed as error:
-            return Reading(
+            return ClusterView(
                 list(members), unreachable, alone=unjoined, deaf=leaderless, error=f"cannot read the state: {error}"
             )
     servers = [Server.of(entry) for entry in health.get("Servers") or ()]
-    return Reading(list(members), unreachable, {server.name: server for server in servers}, unjoined, leaderless)
+    return ClusterView(list(members), unreachable, {server.name: server for server in servers}, unjoined, leaderless)

@@ -12,9 +12,14 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Refused, Unsure, path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import full
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import granted
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
+    Client,
+    Refused,
+    UnknownOutcome,
+    path,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import drop_empty
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import normalize_grants
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 
 #: ACL objects by kind, in dependency order. Each object has `id` and `body`, and is keyed by its name or secret.
@@ -22,7 +27,7 @@ Acls = dict[str, dict[str, dict[str, Any]]]
 #: The ID prefix of Consul's built-in policies and of the anonymous token.
 BUILT_IN = "00000000-0000-0000-0000-"
 #: Seconds for which the objects saved by an interrupted restore still count as current.
-VALID = 86400
+SAVED_ACLS_MAX_AGE = 86400
 
 
 def read(client: Client) -> Acls:
@@ -31,19 +36,19 @@ def read(client: Client) -> Acls:
     for item in client.get(path("acl/policies")) or ():
         if not item["ID"].startswith(BUILT_IN):
             policy = client.get(path("acl/policy", item["ID"]), absent={})
-            body = full({field: policy.get(field) for field in ("Name", "Description", "Rules", "Datacenters")})
+            body = drop_empty({field: policy.get(field) for field in ("Name", "Description", "Rules", "Datacenters")})
             acls["policy"][item["Name"]] = {"id": item["ID"], "body": body}
     for item in client.get(path("acl/roles")) or ():
         acls["role"][item["Name"]] = {"id": item["ID"], "body": {"Name": item["Name"], **_grants(item)}}
     for item in client.get(path("acl/tokens")) or ():
         if not (item["AccessorID"].startswith(BUILT_IN) or item["SecretID"] == client.token or item.get("AuthMethod")):
-            fixed = full({field: item.get(field) for field in ("SecretID", "Local", "ExpirationTime")})
+            fixed = drop_empty({field: item.get(field) for field in ("SecretID", "Local", "ExpirationTime")})
             acls["token"][item["SecretID"]] = {"id": item["AccessorID"], "body": {**fixed, **_grants(item)}}
     return acls
 
 
 def _grants(item: Mapping[str, Any]) -> dict[str, Any]:
-    return {**granted(item), **full({"TemplatedPolicies": item.get("TemplatedPolicies")})}
+    return {**normalize_grants(item), **drop_empty({"TemplatedPolicies": item.get("TemplatedPolicies")})}
 
 
 def save(client: Client, file: Path) -> Acls:
@@ -52,7 +57,7 @@ def save(client: Client, file: Path) -> Acls:
     Objects that an interrupted restore saved there take precedence, because the snapshot may already be restored.
     """
     current = read(client)
-    if file.exists() and time.time() - file.stat().st_mtime < VALID:
+    if file.exists() and time.time() - file.stat().st_mtime < SAVED_ACLS_MAX_AGE:
         saved = json.loads(file.read_text(encoding="utf-8"))
         current = {kind: {**objects, **saved[kind]} for kind, objects in current.items()}
     durable.write(file, json.dumps(current), 0o600)
@@ -69,7 +74,7 @@ def reapply(client: Client, today: Acls) -> tuple[list[str], list[str]]:
     for kind, objects in today.items():
         for name, item in objects.items():
             old = restored[kind].get(name)
-            with contextlib.suppress(Refused, Unsure):  # the result is read back below
+            with contextlib.suppress(Refused, UnknownOutcome):  # the result is read back below
                 if old is None:
                     accessor = {"AccessorID": item["id"]} if kind == "token" else {}
                     client.write("PUT", path("acl", kind), {**item["body"], **accessor})

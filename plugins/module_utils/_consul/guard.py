@@ -12,13 +12,13 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, Reading, Server
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, ClusterView, Server
 
 #: The first version that supports leadership transfer.
-TRANSFERS = (1, 15)
+MIN_TRANSFER_VERSION = (1, 15)
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def _major_minor(version: str) -> tuple[int, ...]:
     return tuple(int(number) for number in re.findall(r"\d+", version)[:2])
 
 
@@ -26,7 +26,7 @@ def _numbers(version: str) -> tuple[int, ...]:
 class State:
     """The cluster state at one point in time."""
 
-    reading: Reading
+    reading: ClusterView
 
     def _others(self, name: str) -> list[Server]:
         return [server for _, server in sorted(self.reading.servers.items()) if server.name != name]
@@ -35,7 +35,7 @@ class State:
         """Return whether the member is unreachable or has not joined a cluster yet."""
         return name in self.reading.silent or name in self.reading.alone
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the member is the leader."""
         return self.reading.leader == name
 
@@ -47,11 +47,11 @@ class State:
             return [f"cannot query Consul: {self.reading.error}"]
         servers = self.reading.servers
         others = sorted({*servers, *self.reading.members} - {name})
-        problems = [reason for other in others if (reason := self.reading.unfit(other))]
+        problems = [reason for other in others if (reason := self.reading.health_problem(other))]
         if not self.reading.leader:
             problems.append("no server is the leader")
         voters = [server for server in servers.values() if server.voter]
-        remaining = sum(1 for server in voters if server.name != name and not self.reading.unfit(server.name))
+        remaining = sum(1 for server in voters if server.name != name and not self.reading.health_problem(server.name))
         quorum = len(voters) // 2 + 1
         if remaining < quorum:
             problems.append(f"{remaining} healthy of {len(voters)} voters would be left, and the quorum is {quorum}")
@@ -63,16 +63,16 @@ class State:
         In that case, the other servers elect a new leader after this one stops.
         """
         leader = self.reading.servers.get(name)
-        if leader is None or _numbers(leader.version) < TRANSFERS:
+        if leader is None or _major_minor(leader.version) < MIN_TRANSFER_VERSION:
             return ""
-        candidates = [server for server in self._others(name) if not self.reading.unfit(server.name)]
+        candidates = [server for server in self._others(name) if not self.reading.health_problem(server.name)]
         return max(candidates, key=lambda server: server.index).name if candidates else ""
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
         """Return the reasons why the member is not yet a healthy voter in a cluster with a leader."""
         if self.reading.error:
             return [self.reading.error]
-        problems = [self.reading.unfit(name), "" if self.reading.leader else "no server is the leader"]
+        problems = [self.reading.health_problem(name), "" if self.reading.leader else "no server is the leader"]
         return [reason for reason in problems if reason]
 
 
@@ -90,16 +90,16 @@ class Adapter:
         """Query all servers."""
         return State(cluster.read(self.members, self.access))
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Transfer leadership from `name`, the current leader, to `successor`."""
         target = self.load().reading.servers[successor].id
         with self.access.client([self.members[name]]) as client:
             client.write("POST", path("operator/raft/transfer-leader"), id=target)
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter(options["members"], Access(options["access"]["ca"], [options["access"]["password"]]))
 
 
-GUARDS = {"consul": made}
+GUARDS = {"consul": create_adapter}

@@ -10,18 +10,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Refused, path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Reading
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import ClusterView
 
 
 @dataclass(frozen=True)
-class More:
+class SecurityState:
     """Security state. rings: the gossip keyrings. open_door: whether a client without a token can read keys."""
 
     rings: Sequence[Mapping[str, Any]] = ()
     open_door: bool = False
 
 
-def judge(expected: Iterable[str], reading: Reading, more: More, *, upgrading: bool = False) -> list[str]:
+def find_problems(
+    expected: Iterable[str], reading: ClusterView, more: SecurityState, *, upgrading: bool = False
+) -> list[str]:
     """Return a description of each problem; empty if the cluster is healthy.
 
     expected: the declared members. upgrading: whether mixed versions are allowed.
@@ -30,7 +32,7 @@ def judge(expected: Iterable[str], reading: Reading, more: More, *, upgrading: b
         unreachable = [f"{name} is unreachable: {reason}" for name, reason in reading.silent.items()]
         return unreachable or [f"cannot query the cluster: {reading.error}"]
     names = list(expected)
-    problems = [reason for name in names if (reason := reading.unfit(name))]
+    problems = [reason for name in names if (reason := reading.health_problem(name))]
     problems.extend(f"{name} is a server but is not declared" for name in reading.servers if name not in names)
     if not reading.leader:
         problems.append("no server is the leader")
@@ -46,10 +48,10 @@ def judge(expected: Iterable[str], reading: Reading, more: More, *, upgrading: b
     return problems
 
 
-def read(client: Client, anonymous: Client) -> More:
+def read(client: Client, anonymous: Client) -> SecurityState:
     """Read the security state of a cluster that has a leader. anonymous: a client without a token. Raises Failed."""
     try:
         response = anonymous.get(path("kv/holdfast/nobody"), absent="nothing there")
     except Refused:
         response = None
-    return More(client.get(path("operator/keyring")) or (), response is not None)
+    return SecurityState(client.get(path("operator/keyring")) or (), response is not None)

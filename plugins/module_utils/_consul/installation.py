@@ -22,7 +22,7 @@ def version(current: Path = CURRENT) -> str:
     return current.readlink().name.rpartition("-")[0] if current.is_symlink() else ""
 
 
-def held_version(current: Path = CURRENT, data: Path = DATA, *, server: bool) -> str:
+def pinned_version(current: Path = CURRENT, data: Path = DATA, *, server: bool) -> str:
     """Return the installed version if the host has data, or an empty string. Only an upgrade may change that version.
 
     The `raft` directory contains `raft.db` or `wal/`, depending on the version.
@@ -31,7 +31,7 @@ def held_version(current: Path = CURRENT, data: Path = DATA, *, server: bool) ->
     return version(current) if has_data else ""
 
 
-def works() -> bool:
+def binary_runs() -> bool:
     """Return whether the installed binary runs."""
     try:
         run([BINARY, "version"], timeout=60)

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, path
 
 
-class Turn(NamedTuple):
+class KeyringRequest(NamedTuple):
     """One keyring request. `words` describes it without revealing the key."""
 
     method: str
@@ -23,7 +23,7 @@ class Turn(NamedTuple):
     words: str
 
 
-def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: Iterable[str]) -> list[Turn]:
+def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: Iterable[str]) -> list[KeyringRequest]:
     """Return the requests that bring the keyrings up to date.
 
     rings: the response of `operator/keyring`. accepted: the valid keys, the primary first. former: the site's retired
@@ -37,18 +37,18 @@ def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: It
         return all(pool.get(kind, {}).get(key, 0) >= pool["NumNodes"] for pool in pools)
 
     requests = [
-        Turn("POST", key, "install a new gossip key on all members")
+        KeyringRequest("POST", key, "install a new gossip key on all members")
         for key in accepted
         if not on_all_members("Keys", key)
     ]
     if not on_all_members("PrimaryKeys", accepted[0]):
-        requests.append(Turn("PUT", accepted[0], "change the primary gossip key"))
+        requests.append(KeyringRequest("PUT", accepted[0], "change the primary gossip key"))
     installed = {key for pool in pools for key in pool.get("Keys", {})}
     obsolete = sorted(set(former) & installed - set(accepted))
-    return requests + [Turn("DELETE", key, "remove an old gossip key") for key in obsolete]
+    return requests + [KeyringRequest("DELETE", key, "remove an old gossip key") for key in obsolete]
 
 
-def carry_out(client: Client, requests: Iterable[Turn]) -> None:
+def apply(client: Client, requests: Iterable[KeyringRequest]) -> None:
     """Send the keyring requests. Each one completes when all members have responded. Raises Failed."""
     for request in requests:
         client.write(request.method, path("operator/keyring"), {"Key": request.key})

@@ -12,10 +12,10 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
 
 
-def ambiguity(backups: Sequence[Copy], describe: Callable[[Copy], Mapping[str, Any]]) -> str:
+def ambiguity(backups: Sequence[StoredBackup], describe: Callable[[StoredBackup], Mapping[str, Any]]) -> str:
     """Return the reason why a backup must be selected explicitly; empty if all backups are from one cluster.
 
     `describe` returns the `figures` of a backup's manifest, and is slow. Older backups have no cluster ID; for those, a

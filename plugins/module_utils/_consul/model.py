@@ -22,10 +22,10 @@ from typing import Any, NamedTuple
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, kv_export
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-Form = Mapping[str, Any]
+Spec = Mapping[str, Any]
 
 #: Configuration entry kinds, in dependency order.
-ENTRIES = (
+ENTRY_KINDS = (
     "proxy-defaults",
     "mesh",
     "service-defaults",
@@ -40,7 +40,7 @@ ENTRIES = (
 #: The KV prefix that is reserved for Holdfast.
 RESERVED = "holdfast/"
 #: Maximum value size in bytes. A transaction is limited to 512 KiB, and base64 turns three bytes into four.
-LARGEST = 380 * 1024
+MAX_VALUE_BYTES = 380 * 1024
 _MARK = re.compile(r" ?\[holdfast (\S+) ([0-9a-f]{12})\]$")
 _NAME = re.compile(r"[A-Za-z0-9_-]{1,128}")
 
@@ -57,7 +57,7 @@ class Key(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Wishes:
+class DesiredState:
     """The desired state: the specs of all declared objects, with their markers.
 
     secrets: token secrets by key name. former: retired secrets, whose tokens are always deleted. author: the name to
@@ -65,14 +65,14 @@ class Wishes:
     """
 
     owner: str
-    forms: Mapping[Key, Form]
+    forms: Mapping[Key, Spec]
     secrets: Mapping[str, str] = field(default_factory=dict, repr=False)
     former: frozenset[str] = field(default=frozenset(), repr=False)
     author: str = ""
-    bodies: Mapping[Key, Form] = field(default_factory=dict)
+    bodies: Mapping[Key, Spec] = field(default_factory=dict)
 
 
-def digest(spec: Form, length: int = 12) -> str:
+def digest(spec: Spec, length: int = 12) -> str:
     """Return a short digest of a spec, independent of key order."""
     return hashlib.sha256(json.dumps(spec, sort_keys=True).encode()).hexdigest()[:length]
 
@@ -82,7 +82,7 @@ def flags(owner: str, name: str, value: str) -> int:
     return int(digest({"owner": owner, "key": name, "value": value}), 16) or 1
 
 
-def marked(key: Key, spec: Form, owner: str) -> Form:
+def add_marker(key: Key, spec: Spec, owner: str) -> Spec:
     """Return the spec with the site's marker added."""
     if key.kind == "kv":
         return {**spec, "Flags": flags(owner, key.name, spec["Value"])}
@@ -94,49 +94,49 @@ def marked(key: Key, spec: Form, owner: str) -> Form:
     return {**spec, "Meta": {**spec.get("Meta", {}), "holdfast": f"{owner} {digest(spec)}"}}
 
 
-def plain(key: Key, spec: Form) -> tuple[Form, str]:
+def split_marker(key: Key, spec: Spec) -> tuple[Spec, str]:
     """Return the spec without its marker, and the marker's owner (empty if there is no marker)."""
     unmarked = dict(spec)
     if key.kind in ("policy", "role", "token"):
         match = _MARK.search(unmarked.get("Description", ""))
         if match:
             unmarked["Description"] = unmarked["Description"][: match.start()]
-        return full(unmarked), match[1] if match else ""
+        return drop_empty(unmarked), match[1] if match else ""
     if key.kind == "query":
         marker_owner = str(unmarked.pop("Mark", "")).partition(" ")[0]
-        return full(unmarked), marker_owner
+        return drop_empty(unmarked), marker_owner
     unmarked["Meta"] = dict(unmarked.get("Meta", {}))
     mark = str(unmarked["Meta"].pop("holdfast", ""))
     return entries.normalized(unmarked), mark.partition(" ")[0]
 
 
-def claimed(key: Key, spec: Form, owner: str) -> bool:
+def has_marker(key: Key, spec: Spec, owner: str) -> bool:
     """Return whether the object has this site's marker, even if it was modified. A modified key has no marker."""
-    return intact(key, spec, owner) if key.kind == "kv" else plain(key, spec)[1] == owner
+    return is_unmodified(key, spec, owner) if key.kind == "kv" else split_marker(key, spec)[1] == owner
 
 
-def intact(key: Key, spec: Form, owner: str) -> bool:
+def is_unmodified(key: Key, spec: Spec, owner: str) -> bool:
     """Return whether the site declared the object and it has not been modified since."""
     if key.kind == "kv":
         return bool(spec.get("Flags") == flags(owner, key.name, spec["Value"]))
-    unmarked, marker_owner = plain(key, spec)
-    return marker_owner == owner and marked(key, unmarked, owner) == spec
+    unmarked, marker_owner = split_marker(key, spec)
+    return marker_owner == owner and add_marker(key, unmarked, owner) == spec
 
 
-def full(value: Any) -> Any:
+def drop_empty(value: Any) -> Any:
     """Remove empty values at any depth. Go treats them the same as unset fields."""
     if isinstance(value, Mapping):
-        kept = {str(key): full(item) for key, item in value.items()}
+        kept = {str(key): drop_empty(item) for key, item in value.items()}
         return {key: item for key, item in kept.items() if item not in (None, "", 0, [], {})}
-    return [full(item) for item in value] if isinstance(value, (list, tuple)) else value
+    return [drop_empty(item) for item in value] if isinstance(value, (list, tuple)) else value
 
 
-def entry_key(spec: Form) -> Key:
+def entry_key(spec: Spec) -> Key:
     """Return the key of a configuration entry. The `mesh` entry is a singleton without a name."""
     return Key(spec["Kind"], spec.get("Name", spec["Kind"]))
 
 
-def words(value: Any, where: str) -> list[str]:
+def parse_names(value: Any, where: str) -> list[str]:
     """Return a sorted list of names from a list, or from a string that separates them with commas or spaces."""
     names = value.replace(",", " ").split() if isinstance(value, str) else value or []
     if not isinstance(names, (list, tuple)) or not all(isinstance(item, str) and item for item in names):
@@ -144,13 +144,13 @@ def words(value: Any, where: str) -> list[str]:
     return sorted(set(names))
 
 
-def text(value: Any, where: str) -> str:
+def serialize_value(value: Any, where: str) -> str:
     """Serialize a KV value: a string stays as it is, and anything else becomes JSON."""
     if value is None:
         raise Failed(f'{where}: has no value; use "" for an empty value')
     serialized = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
-    if len(encoded(serialized)) > LARGEST:
-        raise Failed(f"{where}: is {len(encoded(serialized))} bytes long, and Consul accepts at most {LARGEST}")
+    if len(encoded(serialized)) > MAX_VALUE_BYTES:
+        raise Failed(f"{where}: is {len(encoded(serialized))} bytes long, and Consul accepts at most {MAX_VALUE_BYTES}")
     return serialized
 
 
@@ -175,7 +175,7 @@ def _grants(definition: Mapping[str, Any], where: str, allowed: Iterable[str]) -
         "services": ("ServiceIdentities", "ServiceName"),
     }
     links = {
-        name: [{label: item} for item in words(definition[key], f"{where}.{key}")]
+        name: [{label: item} for item in parse_names(definition[key], f"{where}.{key}")]
         for key, (name, label) in kinds.items()
         if definition.get(key)
     }
@@ -188,7 +188,7 @@ def _mapping(value: Any, where: str) -> Mapping[str, Any]:
     return value
 
 
-def _policies(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+def _policies(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Spec]]:
     for name, item in definition.items():
         where = f"policies.{name}"
         policy = _mapping(item, where)
@@ -198,7 +198,7 @@ def _policies(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
         yield Key("policy", name), {"Rules": policy["rules"], "Description": policy.get("description") or ""}
 
 
-def _roles(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+def _roles(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Spec]]:
     for name, item in definition.items():
         role = dict(_mapping(item, f"roles.{name}"))
         description = role.pop("description", None) or ""
@@ -208,7 +208,7 @@ def _roles(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
         )
 
 
-def _entries(definition: Iterable[Any], intentions: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+def _entries(definition: Iterable[Any], intentions: Mapping[str, Any]) -> Iterator[tuple[Key, Spec]]:
     for number, item in enumerate(definition):
         where = f"config_entries[{number}]"
         spec = entries.body(_mapping(item, where), where)
@@ -224,18 +224,18 @@ def _entries(definition: Iterable[Any], intentions: Mapping[str, Any]) -> Iterat
         yield Key("service-intentions", name), {"Kind": "service-intentions", "Name": name, "Sources": listed}
 
 
-def _queries(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Form]]:
+def _queries(definition: Mapping[str, Any]) -> Iterator[tuple[Key, Spec]]:
     for name, item in definition.items():
         query = _mapping(item, f"queries.{name}")
         if not isinstance(query.get("Service"), Mapping) or not query["Service"].get("Service"):
             raise Failed(f"queries.{name}: needs Service, in Consul's API format: {{Service: shop}}")
-        unknown = sorted(set(full(query)) - {"Name", "Service", "DNS", "Template"})
+        unknown = sorted(set(drop_empty(query)) - {"Name", "Service", "DNS", "Template"})
         if unknown:
             raise Failed(f"queries.{name}.{unknown[0]}: cannot be declared; a query takes Service, DNS and Template")
         yield Key("query", name), {**query, "Name": name}
 
 
-def _kv(definition: Mapping[str, Any], exports: Iterable[Mapping[str, Any]], owner: str) -> dict[Key, Form]:
+def _kv(definition: Mapping[str, Any], exports: Iterable[Mapping[str, Any]], owner: str) -> dict[Key, Spec]:
     """Return the KV specs with their markers. A key with its own flags keeps them, so it has no marker."""
     listed = [(f"kv.{name}", name, value, 0) for name, value in definition.items()]
     listed += [
@@ -244,26 +244,26 @@ def _kv(definition: Mapping[str, Any], exports: Iterable[Mapping[str, Any]], own
         for pair in kv_export.pairs(export["file"], export["content"])
         if not pair.key.startswith(RESERVED)
     ]
-    specs: dict[Key, Form] = {}
+    specs: dict[Key, Spec] = {}
     origins: dict[str, str] = {}
     for where, name, value, own_flags in listed:
         if not name or name.startswith(("/", RESERVED)):
             raise Failed(f"{where}: a key must not be empty or begin with / or {RESERVED}")
         if name in origins:
             raise Failed(f"{where}: is declared twice, also as {origins[name]}")
-        key, spec = Key("kv", name), {"Value": text(value, where)}
+        key, spec = Key("kv", name), {"Value": serialize_value(value, where)}
         origins[name] = where
-        specs[key] = {**spec, "Flags": own_flags} if own_flags else marked(key, spec, owner)
+        specs[key] = {**spec, "Flags": own_flags} if own_flags else add_marker(key, spec, owner)
     return specs
 
 
-def declared(given: Mapping[str, Any], owner: str) -> Wishes:
+def parse_desired_state(given: Mapping[str, Any], owner: str) -> DesiredState:
     """Parse the module options policies, roles, tokens, config_entries, intentions, queries, kv and kv_exports.
 
     Raises Failed with the key, the problem and the expected value. Messages never contain token secrets.
     """
     specs = _kv(given["kv"], given.get("kv_exports", ()), owner)
-    bodies: dict[Key, Form] = {}
+    bodies: dict[Key, Spec] = {}
     parts = (
         *_policies(given["policies"]),
         *_roles(given["roles"]),
@@ -276,9 +276,9 @@ def declared(given: Mapping[str, Any], owner: str) -> Wishes:
         if key.kind in ("policy", "role") and _NAME.fullmatch(key.name) is None:
             raise Failed(f"{key}: a name may contain only letters, digits, - and _, and at most 128 characters")
         if key.kind in ("policy", "role", "query"):
-            specs[key] = marked(key, full(spec), owner)
+            specs[key] = add_marker(key, drop_empty(spec), owner)
         else:
-            specs[key] = marked(key, entries.normalized(spec), owner)
+            specs[key] = add_marker(key, entries.normalized(spec), owner)
             bodies[key] = {**spec, "Meta": specs[key]["Meta"]}
     secrets: dict[str, str] = {}
     former: set[str] = set()
@@ -293,8 +293,8 @@ def declared(given: Mapping[str, Any], owner: str) -> Wishes:
                 raise Failed(
                     f"tokens.{name}.secret: token {duplicate} has the same value; give each token its own secret"
                 )
-            specs[key] = marked(key, spec, owner)
+            specs[key] = add_marker(key, spec, owner)
             secrets[key.name] = secret.lower()
         former |= {secret.lower() for secret in token["former"]}
     retired = frozenset(former) - set(secrets.values())
-    return Wishes(owner, specs, secrets, retired, str(given.get("author", "")), bodies)
+    return DesiredState(owner, specs, secrets, retired, str(given.get("author", "")), bodies)

@@ -14,27 +14,27 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import (
-    ENTRIES,
-    Form,
+    ENTRY_KINDS,
+    DesiredState,
     Key,
-    Wishes,
-    claimed,
-    intact,
-    plain,
+    Spec,
+    has_marker,
+    is_unmodified,
     printable,
+    split_marker,
 )
 
-_ORDER = {kind: number for number, kind in enumerate(("policy", "role", "token", *ENTRIES, "kv"))}
+_ORDER = {kind: number for number, kind in enumerate(("policy", "role", "token", *ENTRY_KINDS, "kv"))}
 
 
 @dataclass(frozen=True)
-class Held:
+class LiveObject:
     """An object that exists in Consul.
 
     handle: the ID or ModifyIndex that an update refers to. former: whether it is a token with a retired secret.
     """
 
-    form: Form
+    form: Spec
     handle: str
     former: bool = False
 
@@ -44,11 +44,11 @@ class Step:
     """One change. form: the desired spec, or None to delete. held: the live object, or None if it is new."""
 
     key: Key
-    form: Form | None
-    held: Held | None
+    form: Spec | None
+    held: LiveObject | None
 
     @property
-    def words(self) -> str:
+    def description(self) -> str:
         """A description of the change, without values."""
         return f"{'remove' if self.form is None else 'change' if self.held else 'add'} {self.key}"
 
@@ -61,33 +61,33 @@ class Plan:
     kept: Sequence[Key] = field(default_factory=list)
 
 
-def rank(key: Key) -> tuple[int, str]:
+def dependency_order(key: Key) -> tuple[int, str]:
     """Return the sort key for dependency order."""
-    return _ORDER.get(key.kind, len(ENTRIES) + 2), key.name
+    return _ORDER.get(key.kind, len(ENTRY_KINDS) + 2), key.name
 
 
-def plan(wishes: Wishes, live: Mapping[Key, Held]) -> Plan:
+def plan(wishes: DesiredState, live: Mapping[Key, LiveObject]) -> Plan:
     """Compare the desired and the live state. Dependencies are created first and deleted last."""
     steps = [
         Step(key, spec, live.get(key))
-        for key, spec in sorted(wishes.forms.items(), key=lambda pair: rank(pair[0]))
+        for key, spec in sorted(wishes.forms.items(), key=lambda pair: dependency_order(pair[0]))
         if key not in live or live[key].form != spec
     ]
     kept = []
-    for key in sorted(live.keys() - wishes.forms.keys(), key=rank, reverse=True):
+    for key in sorted(live.keys() - wishes.forms.keys(), key=dependency_order, reverse=True):
         existing = live[key]
-        if existing.former or intact(key, existing.form, wishes.owner):
+        if existing.former or is_unmodified(key, existing.form, wishes.owner):
             steps.append(Step(key, None, existing))
-        elif claimed(key, existing.form, wishes.owner):
+        elif has_marker(key, existing.form, wishes.owner):
             kept.append(key)
     return Plan(steps, sorted(kept))
 
 
-def shown(steps: Sequence[Step]) -> dict[str, str]:
+def render_diff(steps: Sequence[Step]) -> dict[str, str]:
     """Return the diff (before and after), without markers or token secrets."""
 
-    def lines(forms: Mapping[Key, Form | None]) -> str:
-        return "".join(f"{key}: {_spelled(key, spec)}\n" for key, spec in forms.items() if spec is not None)
+    def lines(forms: Mapping[Key, Spec | None]) -> str:
+        return "".join(f"{key}: {_render_spec(key, spec)}\n" for key, spec in forms.items() if spec is not None)
 
     return {
         "before": lines({step.key: step.held.form if step.held else None for step in steps}),
@@ -95,8 +95,8 @@ def shown(steps: Sequence[Step]) -> dict[str, str]:
     }
 
 
-def _spelled(key: Key, spec: Form) -> str:
+def _render_spec(key: Key, spec: Spec) -> str:
     if key.kind == "kv":
         return printable(spec["Value"])
-    fields = {name: value for name, value in plain(key, spec)[0].items() if name not in ("Kind", "Name")}
+    fields = {name: value for name, value in split_marker(key, spec)[0].items() if name not in ("Kind", "Name")}
     return json.dumps(fields, sort_keys=True, ensure_ascii=False)

@@ -13,14 +13,14 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import PATIENCE
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import QUERY_TIMEOUT
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 
 #: The maximum number of release series that one upgrade may advance.
-STEP = 2
+MAX_SERIES_STEP = 2
 #: Consul 2.0 follows 1.22.
-LAST_OF_1 = 22
+LAST_V1_MINOR = 22
 #: The status of a gossip member that is running (hashicorp/serf).
 ALIVE = 1
 
@@ -40,7 +40,7 @@ def running(urls: Mapping[str, str], ca: str) -> list[Member]:
     """
     for url in urls.values():
         try:
-            with Client([url], ca=ca, timeout=PATIENCE) as client:
+            with Client([url], ca=ca, timeout=QUERY_TIMEOUT) as client:
                 listed = client.get(path("agent/members")) or ()
         except Failed:
             continue
@@ -76,16 +76,16 @@ def server_refusals(target: str, members: Sequence[Member]) -> list[str]:
             f"downgrades. Pin {newest.version} or a newer version in the lock file"
         ]
     oldest = min(servers, key=lambda member: parse(member.version))
-    limit = _series(oldest.version) + STEP
+    limit = _series(oldest.version) + MAX_SERIES_STEP
     if _series(target) > limit:
         return [
             f"{oldest.name} runs Consul {oldest.version} and the lock file pins {target}: an upgrade may advance "
-            f"{STEP} release series at most. Upgrade servers and agents to {_name(limit)} first"
+            f"{MAX_SERIES_STEP} release series at most. Upgrade servers and agents to {_name(limit)} first"
         ]
-    behind = sorted(member.name for member in members if _series(target) - _series(member.version) > STEP)
+    behind = sorted(member.name for member in members if _series(target) - _series(member.version) > MAX_SERIES_STEP)
     if behind:
         return [
-            f"the agents on {', '.join(behind)} would be more than {STEP} release series behind Consul {target}. "
+            f"the agents on {', '.join(behind)} would be more than {MAX_SERIES_STEP} release series behind Consul {target}. "
             f"Pin {oldest.version} in the lock file and upgrade consul_agent first"
         ]
     return []
@@ -105,8 +105,8 @@ def agent_refusals(target: str, members: Sequence[Member]) -> list[str]:
 def _series(version: str) -> int:
     """Number the release series consecutively. A jump into an unknown major version counts as too far."""
     major, minor, _ = parse(version)
-    return minor + {1: 0, 2: LAST_OF_1 + 1}.get(major, 1000 * major)
+    return minor + {1: 0, 2: LAST_V1_MINOR + 1}.get(major, 1000 * major)
 
 
 def _name(series: int) -> str:
-    return f"1.{series}" if series <= LAST_OF_1 else f"2.{series - LAST_OF_1 - 1}"
+    return f"1.{series}" if series <= LAST_V1_MINOR else f"2.{series - LAST_V1_MINOR - 1}"

@@ -49,7 +49,7 @@ def put_first(address: str, file: Path = FILE, *, check: bool = False) -> bool:
     return True
 
 
-def obstacles(address: str, file: Path = FILE) -> list[str]:
+def manual_problems(address: str, file: Path = FILE) -> list[str]:
     """Return the problems in the file that only the host's administrator can fix."""
     messages = []
     if any(words[:1] == ["options"] and "rotate" in words for words in map(str.split, lines(file))):
@@ -67,7 +67,7 @@ def obstacles(address: str, file: Path = FILE) -> list[str]:
 
 def problems(address: str, file: Path = FILE, upstreams: Path = UPSTREAMS) -> list[str]:
     """Return all problems that keep lookups from reaching the address."""
-    messages = obstacles(address, file)
+    messages = manual_problems(address, file)
     if is_resolved(file) and not is_first(address, upstreams):
         messages.append(
             f"{address} is not the first global name server of systemd-resolved. Deploy with the tag "

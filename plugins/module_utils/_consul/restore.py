@@ -15,14 +15,14 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.bootstrap import MANAGEMENT_POLICY_ID
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
     Client,
     Refused,
+    UnknownOutcome,
     Unreachable,
-    Unsure,
     path,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.founding import MANAGEMENT
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
@@ -30,7 +30,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 MARKER = "holdfast/restore"
 
 
-def access(file: Path) -> str:
+def read_backup_token(file: Path) -> str:
     """Return the token that is stored with the backup. Raises Failed."""
     try:
         return str(json.loads(file.read_text(encoding="utf-8"))["token"])
@@ -38,7 +38,7 @@ def access(file: Path) -> str:
         raise Failed(f"cannot read the token for the restored cluster from {file}: {error}") from error
 
 
-def keep(client: Client, file: Path, clock: Clock = REAL) -> None:
+def save_current_state(client: Client, file: Path, clock: Clock = REAL) -> None:
     """Save a snapshot of the current state to a file that only root can read."""
     content = b""
 
@@ -67,11 +67,11 @@ def restore(client: Client, snapshot: Path, today: str, then: str, seconds: floa
     client.write("PUT", path("kv", MARKER), json.dumps(marker).encode())
     try:
         client.write("PUT", path("snapshot"), snapshot.read_bytes())
-    except Unsure as error:
+    except UnknownOutcome as error:
         lost_response = f": {error}"
 
     def poll() -> str:
-        admit(client, today, then, seconds, clock)
+        ensure_management_token(client, today, then, seconds, clock)
         try:
             return "the cluster still has its old state" if client.get(path("kv", MARKER), raw="") == marker else ""
         except (Refused, Unreachable) as error:  # Consul is loading the snapshot
@@ -81,18 +81,22 @@ def restore(client: Client, snapshot: Path, today: str, then: str, seconds: floa
         raise Failed(f"Consul did not restore the snapshot: {reason}{lost_response}")
 
 
-def admit(client: Client, today: str, backup_token: str, seconds: float, clock: Clock = REAL) -> None:
+def ensure_management_token(client: Client, today: str, backup_token: str, seconds: float, clock: Clock = REAL) -> None:
     """Make the cluster accept the current management token, using the backup's token if necessary. Raises Failed."""
 
     def attempt() -> str:
         try:
-            if not cluster.admitted(client, [today, backup_token]):
+            if not cluster.select_token(client, [today, backup_token]):
                 return "it also rejects the backup's token"
             if client.token != today:
-                body = {"SecretID": today, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT}]}
+                body = {
+                    "SecretID": today,
+                    "Description": "holdfast-management",
+                    "Policies": [{"ID": MANAGEMENT_POLICY_ID}],
+                }
                 client.write("PUT", path("acl/token"), body)
-            return "" if cluster.admitted(client, [today]) else "the token is rejected"
-        except (Refused, Unreachable, Unsure) as error:  # Consul is loading the snapshot
+            return "" if cluster.select_token(client, [today]) else "the token is rejected"
+        except (Refused, Unreachable, UnknownOutcome) as error:  # Consul is loading the snapshot
             return str(error)
 
     if reason := until(attempt, seconds, 0.5, clock):
@@ -105,7 +109,7 @@ def count(client: Client) -> dict[str, int]:
     return {"keys": len(keys), "services": len(client.get(path("catalog/services")))}
 
 
-def end_sessions(client: Client) -> int:
+def destroy_sessions(client: Client) -> int:
     """Destroy all sessions, and return their number."""
     sessions: Sequence[dict[str, str]] = client.get(path("session/list")) or ()
     for session in sessions:
@@ -113,7 +117,7 @@ def end_sessions(client: Client) -> int:
     return len(sessions)
 
 
-def renew(client: Client, seconds: float = 60, clock: Clock = REAL) -> None:
+def deregister_stale_nodes(client: Client, seconds: float = 60, clock: Clock = REAL) -> None:
     """Deregister the nodes that have lost their data since the backup was taken.
 
     Such a node has a new ID, and Consul rejects its registration while an old entry with the same name appears healthy.
@@ -126,7 +130,7 @@ def renew(client: Client, seconds: float = 60, clock: Clock = REAL) -> None:
             for node in client.get(path("catalog/nodes")):
                 if node_ids.get(node["Node"], node["ID"]) != node["ID"]:
                     client.write("PUT", path("catalog/deregister"), {"Node": node["Node"]})
-        except (Refused, Unreachable, Unsure) as error:  # a leader election is in progress
+        except (Refused, Unreachable, UnknownOutcome) as error:  # a leader election is in progress
             return str(error)
         return ""
 

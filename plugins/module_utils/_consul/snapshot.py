@@ -20,7 +20,7 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-NOT_MY_TURN = 75  # the exit status that `restic` treats as "another member takes the backup"
+EXIT_SKIPPED = 75  # the exit status that `restic` treats as "another member takes the backup"
 SNAPSHOT = "consul.snap"
 ACCESS = "access.json"
 
@@ -38,7 +38,7 @@ def get(url: str, ca: str) -> Any:
         raise SystemExit(f"request to {url} failed: {error}") from error
 
 
-def ask(*argv: str) -> str:
+def run_command(*argv: str) -> str:
     """Run a command and return its output. Raises SystemExit with the error output if the command fails."""
     result = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1800, check=False)
     if result.returncode:
@@ -52,7 +52,7 @@ def save(file: Path) -> None:
     deadline = time.monotonic() + 120
     while True:
         try:
-            ask("consul", "snapshot", "save", str(file))
+            run_command("consul", "snapshot", "save", str(file))
         except SystemExit as refusal:
             if "cannot take snapshot now" not in str(refusal) or time.monotonic() > deadline:
                 raise
@@ -61,7 +61,7 @@ def save(file: Path) -> None:
             return
 
 
-def figures(inspected: dict[str, Any]) -> dict[str, Any]:
+def snapshot_stats(inspected: dict[str, Any]) -> dict[str, Any]:
     """Return the snapshot statistics from the output of `consul snapshot inspect`."""
     counts = {entry["Name"]: entry["Count"] for entry in inspected.get("Stats") or ()}
     meta = inspected["Meta"]
@@ -78,10 +78,12 @@ def main() -> int:
     directory, env = Path(sys.argv[-1]), os.environ
     api, ca = f"{env['CONSUL_HTTP_ADDR']}/v1", env["CONSUL_CACERT"]
     if get(f"{api}/status/leader", ca) != env["CONSUL_SERVER"]:
-        return NOT_MY_TURN
+        return EXIT_SKIPPED
     os.umask(0o077)
     save(directory / SNAPSHOT)
-    stats = figures(json.loads(ask("consul", "snapshot", "inspect", "-format=json", str(directory / SNAPSHOT))))
+    stats = snapshot_stats(
+        json.loads(run_command("consul", "snapshot", "inspect", "-format=json", str(directory / SNAPSHOT)))
+    )
     # The trust domain is the cluster ID, which a restore preserves. It is optional: the backup is usable without it.
     with contextlib.suppress(SystemExit):
         stats["cluster"] = get(f"{api}/connect/ca/roots", ca)["TrustDomain"].partition(".")[0]

@@ -19,98 +19,109 @@ from datetime import datetime, timezone
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, keyring
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Refused, Unsure, path
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
+    Client,
+    Refused,
+    UnknownOutcome,
+    path,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import (
-    ENTRIES,
-    Form,
+    ENTRY_KINDS,
+    DesiredState,
     Key,
-    Wishes,
+    Spec,
+    add_marker,
+    drop_empty,
     encoded,
     entry_key,
-    full,
-    intact,
-    marked,
-    plain,
+    is_unmodified,
     printable,
+    split_marker,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Held, Plan, Step, plan
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, Plan, Step, plan
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Transaction limits: operations (agent/txn_endpoint.go), leaving one for the history entry, and bytes.
-OPERATIONS, BYTES = 127, 400 * 1024
+MAX_TXN_OPERATIONS, MAX_TXN_BYTES = 127, 400 * 1024
 #: The number of history entries to keep, and the number of characters of each value to record.
-CHANGES, SHOWN = 1000, 100
+HISTORY_ENTRIES, HISTORY_VALUE_LENGTH = 1000, 100
 #: The maximum number of read-and-plan rounds after concurrent writes or lost responses.
-ROUNDS = 8
+MAX_ROUNDS = 8
 #: Consul's errors for a configuration entry that conflicts with another one.
 _CONFLICT = re.compile(r"uses a protocol|inconsistent protocols|has protocol|does not have a subset")
 _LINKS = {"Policies": "Name", "Roles": "Name", "ServiceIdentities": "ServiceName", "NodeIdentities": "NodeName"}
 
 
-def record(owner: str) -> Key:
+def prefix_list_key(owner: str) -> Key:
     """Return the key that lists the top-level prefixes under which the site has declared keys."""
     return Key("kv", f"holdfast/{owner}/directories")
 
 
-def marks(owner: str) -> Key:
+def query_markers_key(owner: str) -> Key:
     """Return the key that stores the markers of the site's prepared queries, by name."""
     return Key("kv", f"holdfast/{owner}/queries")
 
 
-def past(owner: str) -> str:
+def history_prefix(owner: str) -> str:
     """Return the prefix of the KV change history."""
     return f"holdfast/{owner}/changes/"
 
 
-def remembering(desired: Wishes) -> Wishes:
+def with_bookkeeping(desired: DesiredState) -> DesiredState:
     """Return the desired state with the bookkeeping keys for its prefixes and queries added."""
     records = {
-        record(desired.owner): sorted({key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}),
-        marks(desired.owner): {key.name: spec["Mark"] for key, spec in desired.forms.items() if key.kind == "query"},
+        prefix_list_key(desired.owner): sorted(
+            {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
+        ),
+        query_markers_key(desired.owner): {
+            key.name: spec["Mark"] for key, spec in desired.forms.items() if key.kind == "query"
+        },
     }
-    specs = {key: marked(key, {"Value": json.dumps(value)}, desired.owner) for key, value in records.items() if value}
+    specs = {
+        key: add_marker(key, {"Value": json.dumps(value)}, desired.owner) for key, value in records.items() if value
+    }
     return replace(desired, forms={**desired.forms, **specs})
 
 
 # Reading
 
 
-def read(client: Client, desired: Wishes) -> dict[Key, Held]:
+def read(client: Client, desired: DesiredState) -> dict[Key, LiveObject]:
     """Read the live objects that the site declares or may have declared earlier. Raises Failed."""
     live = dict(_policies(client, desired))
     for role in client.get(path("acl/roles")) or ():
-        live[Key("role", role["Name"])] = Held(granted(role), role["ID"])
+        live[Key("role", role["Name"])] = LiveObject(normalize_grants(role), role["ID"])
     live.update(_tokens(client, desired))
-    for kind in dict.fromkeys((*ENTRIES, *(key.kind for key in desired.forms if "-" in key.kind))):
+    for kind in dict.fromkeys((*ENTRY_KINDS, *(key.kind for key in desired.forms if "-" in key.kind))):
         for item in client.get(path("config", kind), absent=()) or ():
-            live[entry_key(item)] = Held(entries.normalized(item), str(item["ModifyIndex"]))
+            live[entry_key(item)] = LiveObject(entries.normalized(item), str(item["ModifyIndex"]))
     live.update(_keys(client, desired))
-    markers = marked_queries(live, desired.owner)
+    markers = query_markers(live, desired.owner)
     if markers or any(key.kind == "query" for key in desired.forms):
         live.update(_queries(client, markers))
     return live
 
 
-def hashed(name: str, spec: Form) -> str:
+def policy_hash(name: str, spec: Spec) -> str:
     """Return the hash that Consul computes for a policy with this spec (agent/structs/acl.go, SetHash)."""
     text = "".join([name, spec.get("Description", ""), spec.get("Rules", ""), *spec.get("Datacenters", ())])
     return base64.b64encode(hashlib.blake2b(text.encode(), digest_size=32).digest()).decode()
 
 
-def _policies(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
+def _policies(client: Client, desired: DesiredState) -> Iterator[tuple[Key, LiveObject]]:
     """Yield the policies that are declared or marked. Consul's listing has only a hash, not the rules."""
     for item in client.get(path("acl/policies")) or ():
         key = Key("policy", item["Name"])
         spec = desired.forms.get(key)
-        if spec is None and plain(key, {"Description": item["Description"]})[1] != desired.owner:
+        if spec is None and split_marker(key, {"Description": item["Description"]})[1] != desired.owner:
             continue
-        if spec is None or item.get("Hash") != hashed(key.name, spec):
+        if spec is None or item.get("Hash") != policy_hash(key.name, spec):
             policy = client.get(path("acl/policy", item["ID"]))
-            spec = full({name: policy.get(name) for name in ("Description", "Rules", "Datacenters")})
-        yield key, Held(spec, item["ID"])
+            spec = drop_empty({name: policy.get(name) for name in ("Description", "Rules", "Datacenters")})
+        yield key, LiveObject(spec, item["ID"])
 
 
-def granted(acl: Mapping[str, Any]) -> Form:
+def normalize_grants(acl: Mapping[str, Any]) -> Spec:
     """Normalize a role or token for comparison, with links identified by name instead of ID."""
     links = {
         kind: sorted(
@@ -119,26 +130,26 @@ def granted(acl: Mapping[str, Any]) -> Form:
         )
         for kind, label in _LINKS.items()
     }
-    return dict(full({"Description": acl.get("Description"), **links}))
+    return dict(drop_empty({"Description": acl.get("Description"), **links}))
 
 
-def _tokens(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
+def _tokens(client: Client, desired: DesiredState) -> Iterator[tuple[Key, LiveObject]]:
     names = {secret: name for name, secret in desired.secrets.items()}
     for item in client.get(path("acl/tokens")) or ():
         secret = str(item.get("SecretID", "")).lower()
-        existing = Held(granted(item), item["AccessorID"], former=secret in desired.former)
+        existing = LiveObject(normalize_grants(item), item["AccessorID"], former=secret in desired.former)
         yield Key("token", names.get(secret, item["AccessorID"])), existing
 
 
-def _keys(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
+def _keys(client: Client, desired: DesiredState) -> Iterator[tuple[Key, LiveObject]]:
     """Yield the keys under the prefixes that the site uses or used earlier. No other keys are read."""
-    prefix_list = record(desired.owner)
-    records = (prefix_list, marks(desired.owner))
+    prefix_list = prefix_list_key(desired.owner)
+    records = (prefix_list, query_markers_key(desired.owner))
     stored = [_key(item) for key in records for item in client.get(path("kv", key.name), absent=())]
     yield from stored
     prefixes = {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
     for key, existing in stored:
-        if key == prefix_list and intact(prefix_list, existing.form, desired.owner):
+        if key == prefix_list and is_unmodified(prefix_list, existing.form, desired.owner):
             prefixes.update(json.loads(existing.form["Value"]))
     for prefix in sorted(prefixes):
         yield from map(_key, client.get(path("kv", prefix), absent=()))  # a top-level key
@@ -146,22 +157,29 @@ def _keys(client: Client, desired: Wishes) -> Iterator[tuple[Key, Held]]:
             yield from map(_key, client.get(path("kv", f"{prefix}/"), absent=(), recurse=""))
 
 
-def marked_queries(live: Mapping[Key, Held], owner: str) -> dict[str, str]:
+def query_markers(live: Mapping[Key, LiveObject], owner: str) -> dict[str, str]:
     """Return the markers of the site's prepared queries, by name; empty if the key that stores them was modified."""
-    existing = live.get(marks(owner))
-    return dict(json.loads(existing.form["Value"])) if existing and intact(marks(owner), existing.form, owner) else {}
+    existing = live.get(query_markers_key(owner))
+    return (
+        dict(json.loads(existing.form["Value"]))
+        if existing and is_unmodified(query_markers_key(owner), existing.form, owner)
+        else {}
+    )
 
 
-def _queries(client: Client, markers: Mapping[str, str]) -> Iterator[tuple[Key, Held]]:
+def _queries(client: Client, markers: Mapping[str, str]) -> Iterator[tuple[Key, LiveObject]]:
     """Yield the prepared queries with their markers."""
     for item in client.get(path("query")) or ():
         spec = {name: item.get(name) for name in ("Name", "Service", "DNS", "Template")}
-        yield Key("query", item["Name"]), Held(full({**spec, "Mark": markers.get(item["Name"])}), item["ID"])
+        yield (
+            Key("query", item["Name"]),
+            LiveObject(drop_empty({**spec, "Mark": markers.get(item["Name"])}), item["ID"]),
+        )
 
 
-def _key(item: Mapping[str, Any]) -> tuple[Key, Held]:
+def _key(item: Mapping[str, Any]) -> tuple[Key, LiveObject]:
     value = base64.b64decode(item["Value"] or "").decode(errors="surrogateescape")
-    return Key("kv", item["Key"]), Held({"Value": value, "Flags": item["Flags"]}, str(item["ModifyIndex"]))
+    return Key("kv", item["Key"]), LiveObject({"Value": value, "Flags": item["Flags"]}, str(item["ModifyIndex"]))
 
 
 # Writing
@@ -186,7 +204,7 @@ def batches(steps: Iterable[Step]) -> Iterator[list[Step]]:
     size = 0
     for step in steps:
         weight = len(json.dumps(operation(step)))
-        if batch and (len(batch) == OPERATIONS or size + weight > BYTES):
+        if batch and (len(batch) == MAX_TXN_OPERATIONS or size + weight > MAX_TXN_BYTES):
             yield batch
             batch, size = [], 0
         batch.append(step)
@@ -195,13 +213,13 @@ def batches(steps: Iterable[Step]) -> Iterator[list[Step]]:
         yield batch
 
 
-def remembered(steps: Iterable[Step], desired: Wishes) -> list[dict[str, Any]]:
+def history_operations(steps: Iterable[Step], desired: DesiredState) -> list[dict[str, Any]]:
     """Return the operation that writes a transaction's history entry; empty if only bookkeeping keys change."""
 
-    def value(item: Form | None) -> str | None:
-        return None if item is None else printable(item["Value"][:SHOWN])
+    def value(item: Spec | None) -> str | None:
+        return None if item is None else printable(item["Value"][:HISTORY_VALUE_LENGTH])
 
-    bookkeeping = (record(desired.owner), marks(desired.owner))
+    bookkeeping = (prefix_list_key(desired.owner), query_markers_key(desired.owner))
     changes = {
         step.key.name: {"before": value(step.held.form if step.held else None), "after": value(step.form)}
         for step in steps
@@ -212,16 +230,16 @@ def remembered(steps: Iterable[Step], desired: Wishes) -> list[dict[str, Any]]:
     now = datetime.now(timezone.utc).isoformat(timespec="microseconds")
     text = json.dumps({"time": now, "who": desired.author, "changes": changes}, ensure_ascii=False)
     written = base64.b64encode(text.encode(errors="replace")).decode()
-    return [{"KV": {"Verb": "set", "Key": f"{past(desired.owner)}{now}", "Value": written}}]
+    return [{"KV": {"Verb": "set", "Key": f"{history_prefix(desired.owner)}{now}", "Value": written}}]
 
 
-def forget(client: Client, owner: str) -> None:
+def prune_history(client: Client, owner: str) -> None:
     """Delete all but the latest history entries."""
-    for name in (client.get(path("kv", past(owner)), absent=(), keys="") or ())[:-CHANGES]:
+    for name in (client.get(path("kv", history_prefix(owner)), absent=(), keys="") or ())[:-HISTORY_ENTRIES]:
         client.write("DELETE", path("kv", name))
 
 
-def _write_acl(client: Client, step: Step, desired: Wishes) -> None:
+def _write_acl(client: Client, step: Step, desired: DesiredState) -> None:
     collection = f"acl/{step.key.kind}"
     endpoint = path(collection, step.held.handle) if step.held else path(collection)
     if step.form is None:
@@ -241,17 +259,17 @@ def _write_query(client: Client, step: Step) -> None:
     client.write("DELETE" if body is None else "PUT" if step.held else "POST", endpoint, body)
 
 
-def _write_entry(client: Client, step: Step, desired: Wishes) -> None:
+def _write_entry(client: Client, step: Step, desired: DesiredState) -> None:
     index = step.held.handle if step.held else "0"
     if step.form is None:
         succeeded = client.write("DELETE", path("config", *step.key), cas=index)
     else:
         succeeded = client.write("PUT", path("config"), desired.bodies[step.key], cas=index)
     if succeeded is False:
-        raise Unsure("the entry was modified concurrently")
+        raise UnknownOutcome("the entry was modified concurrently")
 
 
-def carry_out(client: Client, steps: Sequence[Step], desired: Wishes) -> None:
+def apply_steps(client: Client, steps: Sequence[Step], desired: DesiredState) -> None:
     """Apply the steps. Raises UnknownOutcome if the state must be planned again, or Failed if Consul rejects a step.
 
     Consul validates each configuration entry against the others. One that conflicts waits for the next round, since a
@@ -267,38 +285,38 @@ def carry_out(client: Client, steps: Sequence[Step], desired: Wishes) -> None:
             elif step.key.kind != "kv":
                 _write_entry(client, step, desired)
         except Refused as refusal:
-            raise Failed(f"{step.words}: {refusal}") from refusal
-        except Unsure as error:
+            raise Failed(f"{step.description}: {refusal}") from refusal
+        except UnknownOutcome as error:
             if not _CONFLICT.search(str(error)):
-                raise Unsure(f"{step.words}: {error}") from error
-            conflicts.append(f"{step.words}: {error.__cause__}")
+                raise UnknownOutcome(f"{step.description}: {error}") from error
+            conflicts.append(f"{step.description}: {error.__cause__}")
     if conflicts:
-        raise Unsure("; ".join(conflicts))
+        raise UnknownOutcome("; ".join(conflicts))
     # The prefix list must cover every prefix with keys of the site: add new prefixes first, and drop old ones last.
-    prefix_list = record(desired.owner)
+    prefix_list = prefix_list_key(desired.owner)
     keys = [step for step in steps if step.key.kind == "kv"]
     for batch in batches(sorted(keys, key=lambda step: (step.form is not None, step.key != prefix_list))):
         try:
-            client.write("PUT", path("txn"), [*map(operation, batch), *remembered(batch, desired)])
+            client.write("PUT", path("txn"), [*map(operation, batch), *history_operations(batch, desired)])
         except Refused as refusal:
             if "index is stale" in str(refusal) or "doesn't exist" in str(refusal):
-                raise Unsure(str(refusal)) from refusal
+                raise UnknownOutcome(str(refusal)) from refusal
             raise
     if keys:
-        forget(client, desired.owner)
+        prune_history(client, desired.owner)
 
 
-def reconcile(client: Client, wishes: Wishes) -> Plan:
+def reconcile(client: Client, wishes: DesiredState) -> Plan:
     """Apply the necessary changes and verify the result. Returns the plan that was applied."""
-    wishes = remembering(wishes)
+    wishes = with_bookkeeping(wishes)
     initial = pending = plan(wishes, read(client, wishes))
     last_error = ""
-    for _ in range(ROUNDS):
+    for _ in range(MAX_ROUNDS):
         if not pending.steps:
             break
         try:
-            carry_out(client, pending.steps, wishes)
-        except Unsure as error:
+            apply_steps(client, pending.steps, wishes)
+        except UnknownOutcome as error:
             last_error = str(error)
         else:
             last_error = ""
@@ -310,11 +328,11 @@ def reconcile(client: Client, wishes: Wishes) -> Plan:
                 "prints it (`consul config read`), or check for another writer"
             )
     if pending.steps:
-        raise Failed(f"Consul did not accept a change in {ROUNDS} attempts: {last_error}")
+        raise Failed(f"Consul did not accept a change in {MAX_ROUNDS} attempts: {last_error}")
     return initial
 
 
-def join(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -> list[str]:
+def reconcile_peerings(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -> list[str]:
     """Establish the declared peerings, and delete the owner's others. Returns a description of each change.
 
     peers: the peering token of each site, by name. A token works once, so an existing peering is never changed.
@@ -338,7 +356,7 @@ def join(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -
     return [f"establish the peering {name}" for name in missing] + [f"delete the peering {name}" for name in surplus]
 
 
-def keep_servers(client: Client, size: int, *, check: bool) -> list[str]:
+def configure_autopilot(client: Client, size: int, *, check: bool) -> list[str]:
     """Set autopilot's MinQuorum to the cluster size, so that a dead server is still a voter when it returns.
 
     Autopilot still removes a dead server once a replacement has joined. Returns a description of each change.
@@ -353,6 +371,6 @@ def keep_servers(client: Client, size: int, *, check: bool) -> list[str]:
     return [f"set the autopilot minimum quorum to {size} servers"]
 
 
-def ring(client: Client, accepted: Sequence[str], former: Iterable[str]) -> list[keyring.Turn]:
+def plan_keyring(client: Client, accepted: Sequence[str], former: Iterable[str]) -> list[keyring.KeyringRequest]:
     """Return the requests that bring the gossip keyring up to date."""
     return keyring.plan(client.get(path("operator/keyring")), accepted, former) if accepted else []

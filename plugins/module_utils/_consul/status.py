@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Query the server for its leader and, on the leader, for the autopilot health of the others. Raises Failed."""
     access, url = cluster.Access(guard["access"]["ca"], [guard["access"]["password"]]), guard["members"][guard["name"]]
-    status = cluster.ask(url, access)
+    status = cluster.query_server(url, access)
     if isinstance(status, str):
         return down(status)
     if not status.leader:

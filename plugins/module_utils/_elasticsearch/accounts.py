@@ -14,10 +14,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, state
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
     Client,
-    insist,
     read,
     serving,
     views,
+    write_with_retry,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import KINDS
 
@@ -47,14 +47,14 @@ def _read(client: Client, endpoint: str, body: object = None) -> Any:
 
 def has_api_keys(client: Client) -> bool:
     """Whether any API key is valid. API keys cannot be carried across a restore."""
-    return bool(_read(client, f"{keys.PLACE}?active_only=true").get("api_keys"))
+    return bool(_read(client, f"{keys.API_KEY_PATH}?active_only=true").get("api_keys"))
 
 
 def save(client: Client) -> Accounts:
     """Read the native roles and users, and the password hashes of built-in users. Raises Failed."""
     roles = KINDS["roles"].read(_read(client, KINDS["roles"].place))
     bodies = {path("_security", "role", name): role for name, role in roles.items()}
-    query = {"size": state.USERS, "query": {"terms": {"type": ["user", "reserved-user"]}}}
+    query = {"size": state.MAX_USERS, "query": {"terms": {"type": ["user", "reserved-user"]}}}
     disabled = set()
     for hit in _read(client, "/.security/_search", query).get("hits", {}).get("hits", ()):
         user = hit["_source"]
@@ -71,6 +71,6 @@ def save(client: Client) -> Accounts:
 def reapply(client: Client, saved: Accounts) -> None:
     """Write the accounts over the restored ones, and revoke restored API keys of disabled users. Raises Failed."""
     for endpoint, body in saved.bodies.items():
-        insist(client, endpoint, "PUT", body)
+        write_with_retry(client, endpoint, "PUT", body)
     for name in sorted(saved.disabled):
         state.revoke_keys(client, (serving(views(client)) or list(client.members))[0], name)

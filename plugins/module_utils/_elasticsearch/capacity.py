@@ -15,25 +15,25 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import ALL, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import CLUSTER_TIMEOUT, Client
 
 WATERMARK = "cluster.routing.allocation.disk.watermark.low"
 _UNITS = {"": 0, "k": 1, "m": 2, "g": 3, "t": 4, "p": 5}
 
 
-def _bytes(text: str) -> float | None:
+def _parse_size(text: str) -> float | None:
     """Parse an Elasticsearch size such as 150mb, or return None if the string is not a size."""
     match = re.fullmatch(r"([0-9.]+) *(?:([kmgtp])b?|b)", text.strip().lower())
     return float(match[1]) * 1024 ** _UNITS[match[2] or ""] if match else None
 
 
-def reserve(settings: Mapping[str, Any], total: int) -> float:
+def reserved_bytes(settings: Mapping[str, Any], total: int) -> float:
     """Return the bytes that the low watermark keeps free on a disk of the given size."""
     watermark = str(settings[WATERMARK])
-    if (absolute := _bytes(watermark)) is not None:
+    if (absolute := _parse_size(watermark)) is not None:
         return absolute
     used = float(watermark[:-1]) / 100 if watermark.endswith("%") else float(watermark)
-    headroom = _bytes(str(settings.get(f"{WATERMARK}.max_headroom", "")))
+    headroom = _parse_size(str(settings.get(f"{WATERMARK}.max_headroom", "")))
     return min(total * (1 - used), math.inf if headroom is None else headroom)
 
 
@@ -62,15 +62,21 @@ def shortages(
 
 def warnings(client: Client, member: str) -> list[str]:
     """Query one member and return the disk space warnings. Raises Failed."""
-    levels = client.ask(member, "/_cluster/settings?flat_settings=true&include_defaults=true", seconds=ALL)
+    levels = client.request_member(
+        member, "/_cluster/settings?flat_settings=true&include_defaults=true", seconds=CLUSTER_TIMEOUT
+    )
     settings = {**levels["defaults"], **levels["persistent"], **levels["transient"]}
-    disks = client.ask(member, "/_cat/allocation?format=json&bytes=b&h=node,disk.avail,disk.total", seconds=ALL)
+    disks = client.request_member(
+        member, "/_cat/allocation?format=json&bytes=b&h=node,disk.avail,disk.total", seconds=CLUSTER_TIMEOUT
+    )
     headroom = {
-        disk["node"]: int(disk["disk.avail"]) - reserve(settings, int(disk["disk.total"]))
+        disk["node"]: int(disk["disk.avail"]) - reserved_bytes(settings, int(disk["disk.total"]))
         for disk in disks
         if disk["disk.total"]
     }
-    attributes = client.ask(member, "/_cat/nodeattrs?format=json&h=node,attr,value", seconds=ALL)
+    attributes = client.request_member(member, "/_cat/nodeattrs?format=json&h=node,attr,value", seconds=CLUSTER_TIMEOUT)
     zones = {row["node"]: row["value"] for row in attributes if row["attr"] == "zone" and row["node"] in headroom}
-    shards = client.ask(member, "/_cat/shards?format=json&bytes=b&h=index,shard,node,store", seconds=ALL)
+    shards = client.request_member(
+        member, "/_cat/shards?format=json&bytes=b&h=index,shard,node,store", seconds=CLUSTER_TIMEOUT
+    )
     return shortages(zones, headroom, shards)

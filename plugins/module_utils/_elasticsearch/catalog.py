@@ -11,18 +11,18 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import snapshots
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.health import INDEX
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Prefix for the health check index when it is test-restored from a snapshot.
-TRIAL = "copy-of-"
+TEST_RESTORE_PREFIX = "copy-of-"
 #: Indices and data streams that Holdfast or Elasticsearch may create automatically in any cluster.
 AUTOMATIC = (
     INDEX,
-    TRIAL + INDEX,
+    TEST_RESTORE_PREFIX + INDEX,
     "ilm-history-*",
     ".slm-history-*",
     ".watcher-history-*",
@@ -41,7 +41,7 @@ def matches(name: str, patterns: Sequence[str]) -> bool:
     return any(fnmatchcase(name, pattern) for pattern in patterns)
 
 
-def owner(index: str) -> str:
+def stream_or_index(index: str) -> str:
     """Return the data stream of a backing index (`.ds-<stream>-<date>-<number>`), or else the index name."""
     return index[4:].rsplit("-", 2)[0] if index.startswith((".ds-", ".fs-")) else index
 
@@ -59,7 +59,7 @@ class Snapshot:
     that its cluster was restored from.
     """
 
-    copy: restic.Copy
+    copy: restic.StoredBackup
     cluster: str
     names: Sequence[str] = ()
     system: Sequence[str] = ()
@@ -68,11 +68,11 @@ class Snapshot:
     @classmethod
     def of(cls, repository: str, info: Mapping[str, Any]) -> Snapshot:
         """Parse an entry of `GET _snapshot/<repository>/*`."""
-        metadata = info["metadata"][snapshots.MARK]
+        metadata = info["metadata"][snapshots.METADATA_KEY]
         system = {name for feature in info.get("feature_states") or () for name in feature["indices"]}
-        plain = {name for name in info["indices"] if owner(name) == name} - system
+        plain = {name for name in info["indices"] if stream_or_index(name) == name} - system
         return cls(
-            restic.Copy(repository, info["snapshot"], info["start_time_in_millis"] / 1000),
+            restic.StoredBackup(repository, info["snapshot"], info["start_time_in_millis"] / 1000),
             metadata["cluster"],
             sorted(plain | set(info.get("data_streams") or ())),
             sorted(system),
@@ -84,7 +84,7 @@ class Snapshot:
         return all(any(fnmatchcase(name, pattern) for name in self.names) for pattern in patterns)
 
     def __str__(self) -> str:
-        return f"{self.copy.id} of {restic.spell(self.copy.time)} in {self.copy.repository}"
+        return f"{self.copy.id} of {restic.format_time(self.copy.time)} in {self.copy.repository}"
 
 
 def load(client: Client, repositories: Sequence[str]) -> tuple[list[Snapshot], list[str]]:
@@ -95,7 +95,7 @@ def load(client: Client, repositories: Sequence[str]) -> tuple[list[Snapshot], l
         try:
             available += [
                 Snapshot.of(name, snapshot)
-                for snapshot in snapshots.listed(client, name)
+                for snapshot in snapshots.list_snapshots(client, name)
                 if snapshot["state"] == "SUCCESS"
             ]
         except Failed as error:
@@ -129,8 +129,10 @@ def choose(
         if cluster in ("", snapshot.cluster) or (cluster, snapshot.cluster) == (CURRENT, current)
     ]
     if not candidates:
-        raise Failed(f"elasticsearch_restore_cluster: cluster {cluster} has no snapshots. {_clusters(found, current)}")
-    candidates = _up_to(candidates, target)
+        raise Failed(
+            f"elasticsearch_restore_cluster: cluster {cluster} has no snapshots. {_describe_clusters(found, current)}"
+        )
+    candidates = _filter_by_target(candidates, target)
     if not any(snapshot.has(patterns) for snapshot in candidates):
         raise Failed(
             f"no matching snapshot contains {', '.join(patterns)}; the latest, {candidates[-1]}, contains "
@@ -150,23 +152,23 @@ def choose(
     if len({snapshot.cluster for snapshot in candidates}) > 1:
         raise Failed(
             "nothing was restored, because snapshots of several clusters match. Choose one with "
-            f"-e elasticsearch_restore_cluster=UUID. {_clusters(candidates, current)}"
+            f"-e elasticsearch_restore_cluster=UUID. {_describe_clusters(candidates, current)}"
         )
     return candidates[-1]
 
 
-def _up_to(available: Sequence[Snapshot], target: str) -> list[Snapshot]:
+def _filter_by_target(available: Sequence[Snapshot], target: str) -> list[Snapshot]:
     """Filter snapshots by name or by latest time. Raises Failed if none remains."""
     if re.fullmatch(r"[0-9a-f]{8,64}", target):
         if named := [snapshot for snapshot in available if snapshot.copy.id.startswith(target)]:
             return named
         raise Failed(f"there is no snapshot {target}; the latest is {available[-1]}")
-    if older := [snapshot for snapshot in available if not target or snapshot.copy.time <= restic.when(target)]:
+    if older := [snapshot for snapshot in available if not target or snapshot.copy.time <= restic.parse_time(target)]:
         return older
     raise Failed(f"no snapshot is older than {target}; the oldest is {available[0]}")
 
 
-def _clusters(available: Sequence[Snapshot], current: str) -> str:
+def _describe_clusters(available: Sequence[Snapshot], current: str) -> str:
     newest = {snapshot.cluster: snapshot for snapshot in available}
     return "; ".join(
         f"Cluster {uuid}{' (the running one)' if uuid == current else ''}: latest snapshot {snapshot}, "

@@ -24,13 +24,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 #: Connection options of the modules, documented in the `elasticsearch` doc fragment.
 ACCESS = members.ACCESS
 #: Timeout in seconds for requests that wait for all members.
-ALL = 60
+CLUSTER_TIMEOUT = 60
 #: Reported by a member that has never joined a cluster (ClusterFormationFailureHelper).
-NEWCOMER = "this node has not previously joined a bootstrapped cluster"
+NOT_BOOTSTRAPPED = "this node has not previously joined a bootstrapped cluster"
 #: Seconds to wait for a master election.
-PATIENCE = 120
+ELECTION_TIMEOUT = 120
 #: Maximum number of concurrent requests.
-_AT_ONCE = 8
+_CONCURRENCY = 8
 
 
 class Client(members.Client):
@@ -47,15 +47,15 @@ class Client(members.Client):
             return f"HTTP {status}: {text[:500] or 'no reason given'}"
 
 
-def client(given: Mapping[str, Any]) -> Client:
+def create_client(given: Mapping[str, Any]) -> Client:
     """Create a client from the ACCESS options."""
     return Client(given["members"], given["ca"], given["user"], given["password"])
 
 
-def admits(url: str, ca: str, user: str, password: str) -> bool:
+def accepts_login(url: str, ca: str, user: str, password: str) -> bool:
     """Whether the member at a base URL accepts the credentials. Raises Failed on any other error."""
     try:
-        Client({url: url}, ca, user, password).ask(url, "/_security/_authenticate")
+        Client({url: url}, ca, user, password).request_member(url, "/_security/_authenticate")
     except Refused as error:
         if error.status == HTTPStatus.UNAUTHORIZED:
             return False
@@ -76,29 +76,29 @@ class View:
     alone: bool = False
 
 
-def read_view(state: Mapping[str, Any]) -> View:
+def parse_view(state: Mapping[str, Any]) -> View:
     """Parse a cluster state with the metrics `master_node` and `nodes`."""
     nodes = {node_id: str(node["name"]) for node_id, node in state.get("nodes", {}).items()}
     return View(nodes.get(str(state.get("master_node")), ""), frozenset(nodes.values()))
 
 
-def read_formation(report: Mapping[str, Any], member: str) -> bool:
+def never_joined(report: Mapping[str, Any], member: str) -> bool:
     """Whether a masterless member has never joined a cluster, according to its master_is_stable health indicator."""
     details = report["indicators"]["master_is_stable"].get("details", {})
     messages = {entry["name"]: entry["cluster_formation_message"] for entry in details.get("cluster_formation", ())}
-    return NEWCOMER in messages.get(member, "")
+    return NOT_BOOTSTRAPPED in messages.get(member, "")
 
 
-def look(asked: Client, member: str) -> View:
+def get_view(asked: Client, member: str) -> View:
     """Query one member for its view of the cluster. Raises Failed."""
     try:
-        return read_view(asked.ask(member, "/_cluster/state/master_node,nodes?local=true"))
+        return parse_view(asked.request_member(member, "/_cluster/state/master_node,nodes?local=true"))
     except Refused as error:
         if error.status != HTTPStatus.SERVICE_UNAVAILABLE:
             raise
     # The member has not discovered a master since it started.
-    report = asked.ask(member, "/_health_report/master_is_stable", seconds=ALL)
-    return View(alone=read_formation(report, member))
+    report = asked.request_member(member, "/_health_report/master_is_stable", seconds=CLUSTER_TIMEOUT)
+    return View(alone=never_joined(report, member))
 
 
 def views(asked: Client) -> dict[str, View | str]:
@@ -106,7 +106,7 @@ def views(asked: Client) -> dict[str, View | str]:
 
     def query(member: str) -> View | str:
         try:
-            return look(asked, member)
+            return get_view(asked, member)
         except Refused as refusal:
             if refusal.status == HTTPStatus.UNAUTHORIZED:
                 raise
@@ -114,7 +114,7 @@ def views(asked: Client) -> dict[str, View | str]:
         except Unreachable as error:
             return str(error)
 
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
+    with ThreadPoolExecutor(_CONCURRENCY) as pool:
         return dict(zip(asked.members, pool.map(query, asked.members)))
 
 
@@ -123,7 +123,9 @@ def serving(member_views: Mapping[str, View | str]) -> list[str]:
     return [member for member, view in member_views.items() if isinstance(view, View) and view.master]
 
 
-def read(asked: Client, endpoint: str, patience: float = PATIENCE, body: object = None, method: str = "GET") -> Any:
+def read(
+    asked: Client, endpoint: str, patience: float = ELECTION_TIMEOUT, body: object = None, method: str = "GET"
+) -> Any:
     """Query the members in turn until one responds. Raises Refused, or Failed after the timeout (in seconds).
 
     method: must be idempotent, because the request may be repeated.
@@ -133,7 +135,7 @@ def read(asked: Client, endpoint: str, patience: float = PATIENCE, body: object 
         errors = []
         for member in asked.members:
             try:
-                return asked.ask(member, endpoint, method=method, body=body, seconds=ALL)
+                return asked.request_member(member, endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
             except Unreachable as error:
                 errors.append(str(error))
             except Refused as refusal:
@@ -150,10 +152,12 @@ def write(asked: Client, endpoint: str, method: str, body: object = None) -> Non
     available = serving(views(asked))
     if not available:
         raise Failed("no Elasticsearch member has a master")
-    asked.ask(available[0], endpoint, method=method, body=body, seconds=ALL)
+    asked.request_member(available[0], endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
 
 
-def insist(asked: Client, where: str, method: str, body: object = None, patience: float = PATIENCE) -> None:
+def write_with_retry(
+    asked: Client, where: str, method: str, body: object = None, patience: float = ELECTION_TIMEOUT
+) -> None:
     """Retry an idempotent write request until it succeeds. Raises Failed after the timeout."""
     deadline = time.monotonic() + patience
     while True:

@@ -11,7 +11,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read
 
 #: Endpoints that the exporter queries on its local member.
-FIGURES = ("/_nodes", "/_cluster", "/_cat")
+METRICS_PATHS = ("/_nodes", "/_cluster", "/_cat")
 
 
 def _host(address: str) -> str:
@@ -19,17 +19,17 @@ def _host(address: str) -> str:
     return address.rpartition(":")[0].strip("[]")
 
 
-def _program(connection: Mapping[str, Any]) -> str:
+def _client_address(connection: Mapping[str, Any]) -> str:
     """Return the source address of a client connection, or an empty string for the exporter's.
 
     A connection has no addresses before its first request.
     """
     source, uri = _host(connection.get("remote_address", "")), connection.get("last_uri", "")
-    is_metrics = uri == "/" or uri.startswith(FIGURES)
+    is_metrics = uri == "/" or uri.startswith(METRICS_PATHS)
     return "" if is_metrics and source == _host(connection.get("local_address", "")) else source
 
 
-def older(stats: Mapping[str, Any], hosts: Collection[str], cutoff: float) -> list[str]:
+def opened_before(stats: Mapping[str, Any], hosts: Collection[str], cutoff: float) -> list[str]:
     """Describe the open connections from these addresses that were opened before a Unix timestamp.
 
     stats: the response of `_nodes/stats/http`.
@@ -40,10 +40,10 @@ def older(stats: Mapping[str, Any], hosts: Collection[str], cutoff: float) -> li
         for connection in node.get("http", {}).get("clients", ())
         if "closed_time_millis" not in connection
         and connection["opened_time_millis"] / 1000 < cutoff
-        and _program(connection) in hosts
+        and _client_address(connection) in hosts
     )
 
 
-def look(client: Client, hosts: Collection[str], cutoff: float) -> list[str]:
+def old_connections(client: Client, hosts: Collection[str], cutoff: float) -> list[str]:
     """Return the old connections of all members. Raises Failed."""
-    return older(read(client, "/_nodes/stats/http"), hosts, cutoff)
+    return opened_before(read(client, "/_nodes/stats/http"), hosts, cutoff)

@@ -17,15 +17,20 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Passing
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import ALL, Client, View, serving
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import ALLOCATION, NARROW
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
+    CLUSTER_TIMEOUT,
+    Client,
+    View,
+    serving,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import ALLOCATION, PRIMARIES_ONLY
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 
 #: Timeouts in seconds for a member to rejoin, and for re-enabling shard allocation.
-BACK, WIDEN = 300, 60
+REJOIN_TIMEOUT, ALLOCATION_TIMEOUT = 300, 60
 #: Endpoint that lists all shards.
 SHARDS = "/_cat/shards?format=json&h=index,shard,prirep,state,node"
 
@@ -41,12 +46,12 @@ class Shard:
     primary: bool = False
 
     @property
-    def works(self) -> bool:
+    def is_active(self) -> bool:
         """Whether the shard serves requests."""
         return self.state in ("STARTED", "RELOCATING")
 
 
-def read_shards(rows: Sequence[Mapping[str, Any]]) -> list[Shard]:
+def parse_shards(rows: Sequence[Mapping[str, Any]]) -> list[Shard]:
     """Parse the response of SHARDS. The node of a relocating shard has the form `from -> to ...`."""
     return [
         Shard(row["index"], row["shard"], row["state"], (row["node"] or "").split(" ")[0], row["prirep"] == "p")
@@ -54,7 +59,7 @@ def read_shards(rows: Sequence[Mapping[str, Any]]) -> list[Shard]:
     ]
 
 
-def _some(indices: set[str]) -> str:
+def _abbreviate(indices: set[str]) -> str:
     return ", ".join(sorted(indices)[:5]) + (f" and {len(indices) - 5} more" if len(indices) > 5 else "")
 
 
@@ -66,7 +71,7 @@ class State:
     shards: Sequence[Shard] = ()
     error: str = field(default="")
 
-    def _unfit(self, name: str) -> str:
+    def _member_problem(self, name: str) -> str:
         view = self.views[name]
         if isinstance(view, str):
             return f"{name} is unreachable: {view}"
@@ -82,7 +87,7 @@ class State:
             return view.alone
         return not any(name in other.nodes for other in self.views.values() if isinstance(other, View))
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Whether the member is the master."""
         return any(isinstance(view, View) and view.master == name for view in self.views.values())
 
@@ -92,13 +97,13 @@ class State:
 
     def copies(self) -> Counter[tuple[str, str]]:
         """Count the active copies of each shard."""
-        return Counter((shard.index, shard.number) for shard in self.shards if shard.works)
+        return Counter((shard.index, shard.number) for shard in self.shards if shard.is_active)
 
     def reasons(self, name: str) -> list[str]:
         """Return the reasons why the member cannot stop now. A single-node cluster can always stop."""
         if self.down(name) or len(self.views) == 1:
             return []
-        problems = [reason for other in self.views if other != name and (reason := self._unfit(other))]
+        problems = [reason for other in self.views if other != name and (reason := self._member_problem(other))]
         if self.error:
             return [*problems, self.error]
         copies = self.copies()
@@ -108,20 +113,22 @@ class State:
         unprotected = replicated & {
             shard.index
             for shard in self.shards
-            if shard.member == name and shard.works and copies[shard.index, shard.number] == 1
+            if shard.member == name and shard.is_active and copies[shard.index, shard.number] == 1
         }
-        problems += [Passing(f"shards are initializing or relocating: {_some(moving)}")] if moving else []
-        return problems + ([f"no other member has an active shard copy of {_some(unprotected)}"] if unprotected else [])
+        problems += [TransientReason(f"shards are initializing or relocating: {_abbreviate(moving)}")] if moving else []
+        return problems + (
+            [f"no other member has an active shard copy of {_abbreviate(unprotected)}"] if unprotected else []
+        )
 
     def missing(self, name: str, before: State | None) -> list[str]:
         """Return why the member is not in sync: it must rejoin, and each shard must have as many copies as before."""
-        problems = [reason for reason in map(self._unfit, self.views) if reason]
+        problems = [reason for reason in map(self._member_problem, self.views) if reason]
         if problems or self.error:
             return [*problems, *filter(None, [self.error])]
         current, previous = self.copies(), before.copies() if before else Counter()
         known = {(shard.index, shard.number) for shard in self.shards}
         behind = {shard[0] for shard, count in previous.items() if shard in known and current[shard] < count}
-        return [f"{name} has not caught up with {_some(behind)}"] if behind else []
+        return [f"{name} has not caught up with {_abbreviate(behind)}"] if behind else []
 
 
 class Adapter:
@@ -141,12 +148,12 @@ class Adapter:
         if not available:
             return State(views, error="no member has a master")
         try:
-            rows = self.client.ask(available[0], SHARDS, seconds=ALL)
+            rows = self.client.request_member(available[0], SHARDS, seconds=CLUSTER_TIMEOUT)
         except Failed as error:
             return State(views, error=str(error))
-        return State(views, read_shards(rows))
+        return State(views, parse_shards(rows))
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Do nothing: see State.successor."""
 
     @contextmanager
@@ -158,37 +165,44 @@ class Adapter:
         try:
             self.prepare(name)
             yield
-            until(lambda: self.load()._unfit(name), BACK, 1, self.clock)  # noqa: SLF001
+            until(lambda: self.load()._member_problem(name), REJOIN_TIMEOUT, 1, self.clock)  # noqa: SLF001
         finally:
             self.resume()
 
     def prepare(self, name: str) -> None:
         """Stop the allocation of replicas, and flush."""
         if others := [member for member in self.client.members if member != name]:
-            self._tell(others, NARROW)
+            self._set_allocation(others, PRIMARIES_ONLY)
             with suppress(Failed):  # the flush only speeds up recovery
-                self._try(others, lambda member: self.client.ask(member, "/_flush", method="POST", seconds=ALL))
+                self._on_any_member(
+                    others,
+                    lambda member: self.client.request_member(
+                        member, "/_flush", method="POST", seconds=CLUSTER_TIMEOUT
+                    ),
+                )
 
     def resume(self) -> None:
         """Allow the allocation of replicas again."""
-        if reason := until(self._widened, WIDEN, 1, self.clock):
+        if reason := until(self._enable_allocation, ALLOCATION_TIMEOUT, 1, self.clock):
             raise Failed(
                 f"{reason}. Missing replicas are not allocated until {ALLOCATION} is reset to all: "
                 "rerun `holdfast deploy`"
             )
 
-    def _widened(self) -> str:
+    def _enable_allocation(self) -> str:
         try:
-            self._tell(list(self.client.members), None)
+            self._set_allocation(list(self.client.members), None)
         except Failed as error:
             return str(error)
         return ""
 
-    def _tell(self, members: Sequence[str], value: str | None) -> None:
+    def _set_allocation(self, members: Sequence[str], value: str | None) -> None:
         body = {"persistent": {ALLOCATION: value}}
-        self._try(members, lambda member: self.client.ask(member, "/_cluster/settings", method="PUT", body=body))
+        self._on_any_member(
+            members, lambda member: self.client.request_member(member, "/_cluster/settings", method="PUT", body=body)
+        )
 
-    def _try(self, members: Sequence[str], act: Callable[[str], object]) -> None:
+    def _on_any_member(self, members: Sequence[str], act: Callable[[str], object]) -> None:
         """Try the action on each member until it succeeds. Raises Failed with all errors."""
         errors = []
         for member in members:
@@ -201,10 +215,10 @@ class Adapter:
         raise Failed("; ".join(errors))
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     access = options["access"]
     return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]))
 
 
-GUARDS = {"elasticsearch": made}
+GUARDS = {"elasticsearch": create_adapter}

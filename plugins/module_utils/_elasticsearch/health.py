@@ -10,8 +10,16 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import ALL, Client, View
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import ALLOCATION, EXCLUDED, LEAVES
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
+    CLUSTER_TIMEOUT,
+    Client,
+    View,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
+    ALLOCATION,
+    EXCLUDED,
+    REMOVAL_MARKER,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.versions import unreadable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -19,7 +27,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 INDEX = "holdfast-verify"
 
 
-def judge(views: Mapping[str, View | str]) -> list[str]:
+def membership_problems(views: Mapping[str, View | str]) -> list[str]:
     """Return the membership problems that the members' views show."""
     errors = [f"{member} is unreachable: {view}" for member, view in views.items() if isinstance(view, str)]
     reachable = {member: view for member, view in views.items() if isinstance(view, View)}
@@ -48,7 +56,7 @@ def unassigned(shards: Iterable[Mapping[str, Any]]) -> list[str]:
     ]
 
 
-def refusals(explanation: Mapping[str, Any], *, but: Collection[str] = ()) -> str:
+def allocation_denials(explanation: Mapping[str, Any], *, but: Collection[str] = ()) -> str:
     """Return why a shard cannot be allocated, from a `_cluster/allocation/explain` response.
 
     but: the allocation deciders to ignore.
@@ -62,13 +70,13 @@ def refusals(explanation: Mapping[str, Any], *, but: Collection[str] = ()) -> st
     return "; ".join(sorted(reasons))
 
 
-def hindrance(client: Client, member: str) -> str:
+def allocation_blocker(client: Client, member: str) -> str:
     """Return why an unassigned shard cannot be allocated; empty if there is none or its allocation is only pending."""
     try:
-        explanation = client.ask(member, "/_cluster/allocation/explain", seconds=ALL)
+        explanation = client.request_member(member, "/_cluster/allocation/explain", seconds=CLUSTER_TIMEOUT)
     except Failed:  # the API fails if no shard is unassigned
         return ""
-    return refusals(explanation, but=("same_shard",))  # ignore members that already have a copy
+    return allocation_denials(explanation, but=("same_shard",))  # ignore members that already have a copy
 
 
 def awaits_upgrade(explanation: Mapping[str, Any]) -> bool:
@@ -83,21 +91,23 @@ def _needs_upgrade(client: Client, member: str, shard: Mapping[str, Any]) -> boo
     if shard["prirep"] == "p" or shard["state"] != "UNASSIGNED":
         return False
     body = {"index": shard["index"], "shard": int(shard["shard"]), "primary": False}
-    return awaits_upgrade(client.ask(member, "/_cluster/allocation/explain", method="POST", body=body, seconds=ALL))
+    return awaits_upgrade(
+        client.request_member(member, "/_cluster/allocation/explain", method="POST", body=body, seconds=CLUSTER_TIMEOUT)
+    )
 
 
-def versions(nodes: Mapping[str, Any]) -> list[str]:
+def mixed_versions(nodes: Mapping[str, Any]) -> list[str]:
     """Report mixed versions, given the response of `_nodes`."""
     distinct = sorted({str(node["version"]) for node in nodes["nodes"].values()})
     return [f"the members have different versions: {', '.join(distinct)}"] if len(distinct) > 1 else []
 
 
-def narrowed(settings: Mapping[str, Any]) -> list[str]:
+def allocation_restrictions(settings: Mapping[str, Any]) -> list[str]:
     """Report settings that restrict shard allocation, given the response of `_cluster/settings?flat_settings`."""
     effective = {**settings["persistent"], **settings["transient"]}
     value, excluded = effective.get(ALLOCATION, "all"), effective.get(EXCLUDED, "")
     errors = [f"{ALLOCATION} is {value}, so missing replicas are not allocated"] if value != "all" else []
-    if LEAVES in excluded:
+    if REMOVAL_MARKER in excluded:
         name = excluded.rpartition(",")[2]
         errors.append(
             f"{name} is excluded from shard allocation because its removal was interrupted: repeat the removal, or "
@@ -111,17 +121,24 @@ def problems(client: Client, member: str, becomes: str = "") -> list[str]:
 
     becomes: the target version of an upgrade.
     """
-    shards = client.ask(member, "/_cat/shards?format=json&h=index,shard,prirep,state", seconds=ALL)
+    shards = client.request_member(
+        member, "/_cat/shards?format=json&h=index,shard,prirep,state", seconds=CLUSTER_TIMEOUT
+    )
     if becomes:  # the upgrade itself fixes these replicas
         shards = [shard for shard in shards if not _needs_upgrade(client, member, shard)]
-    settings = client.ask(member, "/_cluster/settings?flat_settings=true")
+    settings = client.request_member(member, "/_cluster/settings?flat_settings=true")
     errors = unassigned(shards)
-    if errors and (reason := hindrance(client, member)):
+    if errors and (reason := allocation_blocker(client, member)):
         errors.append(f"shards cannot be allocated: {reason}")
-    errors += narrowed(settings)
+    errors += allocation_restrictions(settings)
     if not becomes:
-        return [*errors, *versions(client.ask(member, "/_nodes/_all/_none?filter_path=nodes.*.version"))]
-    indices = client.ask(member, "/_all/_settings?flat_settings=true&expand_wildcards=all", seconds=ALL)
+        return [
+            *errors,
+            *mixed_versions(client.request_member(member, "/_nodes/_all/_none?filter_path=nodes.*.version")),
+        ]
+    indices = client.request_member(
+        member, "/_all/_settings?flat_settings=true&expand_wildcards=all", seconds=CLUSTER_TIMEOUT
+    )
     if old := unreadable(indices, becomes):
         errors.append(f"{becomes} cannot read {', '.join(old[:5])} ({len(old)} in total): reindex or delete them first")
     return errors
@@ -138,11 +155,11 @@ def probe(client: Client, members: Sequence[str], *, replicated: bool = True) ->
         copies = min(2, len(members)) if replicated else 1
         endpoint = f"{path(INDEX, '_doc', writer)}?refresh=true&wait_for_active_shards={copies}&timeout=20s"
         try:
-            client.ask(writer, endpoint, method="PUT", body={"written": timestamp}, seconds=ALL)
+            client.request_member(writer, endpoint, method="PUT", body={"written": timestamp}, seconds=CLUSTER_TIMEOUT)
             query = {"query": {"ids": {"values": [writer]}}}
-            hits = client.ask(reader, f"{path(INDEX)}/_search", method="POST", body=query)["hits"]["hits"]
+            hits = client.request_member(reader, f"{path(INDEX)}/_search", method="POST", body=query)["hits"]["hits"]
         except Failed as error:
-            reason = hindrance(client, reader)
+            reason = allocation_blocker(client, reader)
             errors.append(
                 f"failed to index a document on {writer} and search for it on {reader}: "
                 f"{error}{reason and f' ({reason})'}"

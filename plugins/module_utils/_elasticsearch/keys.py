@@ -21,20 +21,24 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import PATIENCE, Client, read
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
+    ELECTION_TIMEOUT,
+    Client,
+    read,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import fingerprint
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-PLACE = "/_security/api_key"
+API_KEY_PATH = "/_security/api_key"
 #: The metadata field that records a key's declaration.
-MARK = "holdfast"
+METADATA_KEY = "holdfast"
 #: How long a replaced key stays valid, because an application may keep using it for a while.
-LEFT = "1d"
+GRACE_PERIOD = "1d"
 #: The fields of a key that a credential file may contain.
-PARTS = ("id", "api_key", "encoded")
+FIELDS = ("id", "api_key", "encoded")
 
 
-def found(text: str) -> dict[str, str]:
+def extract_key(text: str) -> dict[str, str]:
     """Find an encoded API key in a string and return its fields; empty if there is none."""
     for encoded in re.findall(r"[A-Za-z0-9+/]{16,}={0,2}", text):
         try:
@@ -42,41 +46,41 @@ def found(text: str) -> dict[str, str]:
         except ValueError:
             continue
         if match := re.fullmatch(r"([\w-]+):([\w-]+)", pair):
-            return dict(zip(PARTS, (*match.groups(), encoded)))
+            return dict(zip(FIELDS, (*match.groups(), encoded)))
     return {}
 
 
-def mark(declaration: Mapping[str, Any]) -> dict[str, str]:
+def declared_metadata(declaration: Mapping[str, Any]) -> dict[str, str]:
     """Return the metadata that records the declared `role_descriptors` and `expiration`."""
     return {"expiration": declaration["expiration"], "roles": fingerprint(declaration["role_descriptors"])}
 
 
-def said(key: Mapping[str, Any]) -> Mapping[str, str]:
+def stored_metadata(key: Mapping[str, Any]) -> Mapping[str, str]:
     """Return the declaration recorded in the metadata of a key, as returned by Elasticsearch."""
-    metadata: Mapping[str, str] = (key.get("metadata") or {}).get(MARK) or {}
+    metadata: Mapping[str, str] = (key.get("metadata") or {}).get(METADATA_KEY) or {}
     return metadata
 
 
-def ends(key: Mapping[str, Any], now: float) -> bool:
+def needs_renewal(key: Mapping[str, Any], now: float) -> bool:
     """Whether two thirds of a key's lifetime have passed at the Unix timestamp `now`."""
     expiry = key.get("expiration")
     return expiry is not None and now * 1000 > expiry - (expiry - key["creation"]) / 3
 
 
-def stays(key: Mapping[str, Any], declaration: Mapping[str, Any], now: float) -> bool:
+def is_reusable(key: Mapping[str, Any], declaration: Mapping[str, Any], now: float) -> bool:
     """Whether a key can stay in use. Outdated privileges do not matter, because they are updated in place."""
-    return said(key).get("expiration") == declaration["expiration"] and not ends(key, now)
+    return stored_metadata(key).get("expiration") == declaration["expiration"] and not needs_renewal(key, now)
 
 
-def surplus(keys: Iterable[Mapping[str, Any]], used: str) -> list[str]:
+def obsolete_keys(keys: Iterable[Mapping[str, Any]], used: str) -> list[str]:
     """Return the IDs of replaced keys, and of keys left by an interrupted run, that are not yet set to expire.
 
     used: the ID of the active key.
     """
-    return [str(key["id"]) for key in keys if key["id"] != used and said(key)]
+    return [str(key["id"]) for key in keys if key["id"] != used and stored_metadata(key)]
 
 
-class Holder(Client):
+class ApiKeyClient(Client):
     """A client that authenticates with an API key."""
 
     def __init__(self, members: Mapping[str, str], ca: str, key: Mapping[str, str]) -> None:
@@ -85,13 +89,17 @@ class Holder(Client):
         self._headers["Authorization"] = f"ApiKey {key['encoded']}"
 
 
-def itself(members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float = 0) -> dict[str, Any] | None:
+def get_key_info(
+    members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float = 0
+) -> dict[str, Any] | None:
     """Authenticate with a key and return its own details, which any key may read; None if the key is rejected.
 
     Raises Failed if no member responds within the timeout (in seconds).
     """
     try:
-        said: dict[str, Any] = read(Holder(members, ca, key), f"{PLACE}?id={key['id']}", patience)["api_keys"][0]
+        said: dict[str, Any] = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", patience)[
+            "api_keys"
+        ][0]
     except Refused as error:
         if error.status == HTTPStatus.UNAUTHORIZED:
             return None
@@ -108,12 +116,12 @@ class Keys:
         given: the keys' `name`, `role_descriptors` and `expiration` (empty for no expiry). check: change nothing.
         """
         self.client, self.file, self.given, self.check = client, file, given, check
-        self.patience = 0 if check else PATIENCE
+        self.patience = 0 if check else ELECTION_TIMEOUT
 
-    def _ask(self, method: str, suffix: str = "", body: object = None) -> Any:
+    def _request(self, method: str, suffix: str = "", body: object = None) -> Any:
         """Send a request to the members in turn; it must be safe to repeat. Raises Failed."""
         try:
-            return read(self.client, f"{PLACE}{suffix}", self.patience, body, method)
+            return read(self.client, f"{API_KEY_PATH}{suffix}", self.patience, body, method)
         except Refused as error:
             if error.status == HTTPStatus.FORBIDDEN:
                 raise Refused(
@@ -125,16 +133,16 @@ class Keys:
                 raise Refused(f"Elasticsearch rejected the API key request: {error}", error.status) from error
             raise
 
-    def _living(self) -> list[dict[str, Any]]:
+    def _valid_keys(self) -> list[dict[str, Any]]:
         """Return the keys that are neither invalidated nor expired."""
-        keys = self._ask("GET", f"?owner=true&name={path(self.given['name'])[1:]}")["api_keys"]
+        keys = self._request("GET", f"?owner=true&name={path(self.given['name'])[1:]}")["api_keys"]
         now = time.time() * 1000
         return [key for key in keys if not key["invalidated"] and key.get("expiration", now + 1) > now]
 
-    def held(self) -> dict[str, str]:
+    def stored_key(self) -> dict[str, str]:
         """Return the fields of the key in the file; empty if there is none."""
         try:
-            return found(self.file.read_text(encoding="utf-8", errors="replace"))
+            return extract_key(self.file.read_text(encoding="utf-8", errors="replace"))
         except OSError:
             return {}
 
@@ -143,46 +151,49 @@ class Keys:
 
         In check mode, a key that would be created has empty fields.
         """
-        stored = self.held()
-        updated = self._keep(stored) if stored else None
+        stored = self.stored_key()
+        updated = self._update(stored) if stored else None
         if updated is None:
-            return (dict.fromkeys(PARTS, "") if self.check else self._make()), False
+            return (dict.fromkeys(FIELDS, "") if self.check else self._create()), False
         return stored, updated
 
-    def _keep(self, held: Mapping[str, str]) -> bool | None:
+    def _update(self, held: Mapping[str, str]) -> bool | None:
         """Apply the declared privileges and return whether they changed; None if the key must be replaced."""
         try:
-            key = next((key for key in self._living() if key["id"] == held["id"]), None)
+            key = next((key for key in self._valid_keys() if key["id"] == held["id"]), None)
         except Failed as failure:
             # In check mode the cluster and the user may not exist yet: an earlier task creates them.
             pending = not isinstance(failure, Refused) or failure.status == HTTPStatus.UNAUTHORIZED
             if self.check and pending:
                 return None
             raise
-        if key is None or not stays(key, self.given, time.time()):
+        if key is None or not is_reusable(key, self.given, time.time()):
             return None
-        if not itself(self.client.members, self.client.ca, held, self.patience):  # the file was modified
+        if not get_key_info(self.client.members, self.client.ca, held, self.patience):  # the file was modified
             return None
         if self.check:
-            return said(key) != mark(self.given)
+            return stored_metadata(key) != declared_metadata(self.given)
         # Always update, so that the key picks up its user's current privileges.
-        return bool(self._ask("PUT", path(held["id"]), self._body())["updated"])
+        return bool(self._request("PUT", path(held["id"]), self._body())["updated"])
 
-    def _make(self) -> dict[str, str]:
+    def _create(self) -> dict[str, str]:
         """Create a key and return its fields. Raises Failed."""
         body = {**self._body(), "name": self.given["name"]}
         if self.given["expiration"]:
             body["expiration"] = self.given["expiration"]
-        created = self._ask("POST", body=body)
-        return {part: created[part] for part in PARTS}
+        created = self._request("POST", body=body)
+        return {part: created[part] for part in FIELDS}
 
     def _body(self) -> dict[str, Any]:
-        return {"role_descriptors": self.given["role_descriptors"], "metadata": {MARK: mark(self.given)}}
+        return {
+            "role_descriptors": self.given["role_descriptors"],
+            "metadata": {METADATA_KEY: declared_metadata(self.given)},
+        }
 
-    def leave(self, used: str) -> bool:
+    def expire_others(self, used: str) -> bool:
         """Set all other keys to expire soon, and return whether there were any. Raises Failed."""
-        others = surplus(self._living(), used)
+        others = obsolete_keys(self._valid_keys(), used)
         for key in others if not self.check else ():
             # Clearing the metadata makes the key unmanaged, so no file keeps it.
-            self._ask("PUT", path(key), {"expiration": LEFT, "metadata": {}})
+            self._request("PUT", path(key), {"expiration": GRACE_PERIOD, "metadata": {}})
         return bool(others)

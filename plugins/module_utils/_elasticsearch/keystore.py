@@ -15,22 +15,22 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
-PROGRAM = Path("/usr/share/elasticsearch/bin/elasticsearch-keystore")
+KEYSTORE_TOOL = Path("/usr/share/elasticsearch/bin/elasticsearch-keystore")
 KEYSTORE = Path("/etc/elasticsearch/elasticsearch.keystore")
 #: The declared settings by name. The file is absent if there are none.
 DECLARED = Path("/etc/holdfast/elasticsearch/keystore.json")
 #: The names of the managed settings. Other keystore entries are left alone.
-OURS = Path("/etc/holdfast/elasticsearch/keystore.names")
+MANAGED_NAMES = Path("/etc/holdfast/elasticsearch/keystore.names")
 #: Digest of the declaration and the keystore after the last sync. Avoids calls to the tool, which take seconds each.
-FILLED = Path("/etc/holdfast/elasticsearch/keystore.filled")
+SYNCED_DIGEST = Path("/etc/holdfast/elasticsearch/keystore.filled")
 #: Suffix of settings whose value is the content of a JSON file.
-_FILE = ".credentials_file"
+_FILE_SUFFIX = ".credentials_file"
 
 
-def line(name: str, value: Any) -> str:
+def format_value(name: str, value: Any) -> str:
     """Format a value as one input line for `elasticsearch-keystore`. Raises Failed."""
     if isinstance(value, Mapping):
-        if not name.endswith(_FILE):
+        if not name.endswith(_FILE_SUFFIX):
             raise Failed(f"elasticsearch_keystore: {name} has nested keys: use the full dotted setting name")
         return json.dumps(value)
     text = json.dumps(value) if isinstance(value, (bool, int, float)) else str(value or "").strip("\r\n")
@@ -46,44 +46,44 @@ def line(name: str, value: Any) -> str:
     return text
 
 
-def state() -> str:
+def digest() -> str:
     """Return a digest of the declared settings and the current keystore."""
     parts = [path.read_bytes() if path.exists() else b"" for path in (DECLARED, KEYSTORE)]
     return hashlib.sha256(b"".join(hashlib.sha256(part).digest() for part in parts)).hexdigest()
 
 
-def bring(declared: Mapping[str, Any]) -> None:
+def sync(declared: Mapping[str, Any]) -> None:
     """Update the keystore to match the declared settings. Raises Failed."""
-    lines = {name: line(name, value) for name, value in declared.items()}
-    managed = set(OURS.read_text(encoding="utf-8").split()) if OURS.exists() else set()
+    lines = {name: format_value(name, value) for name, value in declared.items()}
+    managed = set(MANAGED_NAMES.read_text(encoding="utf-8").split()) if MANAGED_NAMES.exists() else set()
     if not lines and not managed:
         return
     # Record the names first, so that the next run knows them if this one is interrupted.
-    OURS.write_text("\n".join(sorted(managed | lines.keys())), encoding="utf-8")
+    MANAGED_NAMES.write_text("\n".join(sorted(managed | lines.keys())), encoding="utf-8")
     env = {"ES_PATH_CONF": "/etc/elasticsearch"}
     if lines:
         run(
-            [str(PROGRAM), "add", "--stdin", "--force", *lines],
+            [str(KEYSTORE_TOOL), "add", "--stdin", "--force", *lines],
             stdin="".join(f"{text}\n" for text in lines.values()),
             env=env,
         )
     if obsolete := managed - lines.keys():
-        existing = run([str(PROGRAM), "list"], env=env).out.split()
+        existing = run([str(KEYSTORE_TOOL), "list"], env=env).out.split()
         if obsolete := obsolete.intersection(existing):
-            run([str(PROGRAM), "remove", *sorted(obsolete)], env=env)
-    OURS.write_text("\n".join(sorted(lines)), encoding="utf-8")
-    FILLED.write_text(state(), encoding="ascii")
+            run([str(KEYSTORE_TOOL), "remove", *sorted(obsolete)], env=env)
+    MANAGED_NAMES.write_text("\n".join(sorted(lines)), encoding="utf-8")
+    SYNCED_DIGEST.write_text(digest(), encoding="ascii")
 
 
 def main() -> int:
     """Sync the keystore before each start of a member, and to validate a configuration change."""
-    if not PROGRAM.exists():  # check mode on a new host
+    if not KEYSTORE_TOOL.exists():  # check mode on a new host
         return 0
     os.umask(0o077)
-    if FILLED.exists() and FILLED.read_text(encoding="ascii") == state():
+    if SYNCED_DIGEST.exists() and SYNCED_DIGEST.read_text(encoding="ascii") == digest():
         return 0
     try:
-        bring(json.loads(DECLARED.read_text(encoding="utf-8")) if DECLARED.exists() else {})
+        sync(json.loads(DECLARED.read_text(encoding="utf-8")) if DECLARED.exists() else {})
     except Failed as error:
         print(error, file=sys.stderr)
         return 1

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.repository import Backup, Repository
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Backup, Repository
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import catalog, snapshots
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
 
@@ -21,7 +21,7 @@ def repositories(_service: str) -> list[Repository]:
         return []
     config = json.loads(SETTINGS.read_text(encoding="utf-8"))
     client = Client(**config["access"])
-    current = snapshots.identity(client)
+    current = snapshots.cluster_uuid(client)
     result = []
     for name in config["repositories"]:
         entries, errors = catalog.load(client, [name])

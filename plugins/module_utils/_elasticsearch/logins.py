@@ -14,16 +14,16 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.login impo
 
 def log_in(login: Login, host: str, user: str, password: str) -> None:
     """Authenticate to one member with a password."""
-    if not elasticsearch.admits(login.url(host), login.ca, user, password):
+    if not elasticsearch.accepts_login(login.url(host), login.ca, user, password):
         raise Refused(f"{host}: wrong user name or password")
 
 
 def log_in_with_key(login: Login, host: str, identity: str, encoded: str) -> None:
     """Authenticate to one member with an API key, and fail if the key is due for renewal."""
-    info = keys.itself({host: login.url(host)}, login.ca, {"id": identity, "encoded": encoded})
+    info = keys.get_key_info({host: login.url(host)}, login.ca, {"id": identity, "encoded": encoded})
     if info is None:
         raise Refused(f"{host}: the API key was rejected")
-    if keys.ends(info, now := time.time()):
+    if keys.needs_renewal(info, now := time.time()):
         raise Refused(
             f"the API key {info['name']} expires in {(info['expiration'] / 1000 - now) / 86400:.0f} days: "
             "run `holdfast deploy`"

@@ -24,25 +24,25 @@ Objects = dict[Key, Any]
 #: The component template that holds the ledger, in its `_meta`. No index uses it.
 LEDGER = "holdfast-declared"
 #: Timestamp fields that Elasticsearch adds to objects.
-OWN = {"created_date", "created_date_millis", "modified_date", "modified_date_millis"}
+GENERATED_FIELDS = {"created_date", "created_date_millis", "modified_date", "modified_date_millis"}
 
 
-def _listed(section: str, body: str) -> Callable[[Any], dict[str, Any]]:
+def _list_parser(section: str, body: str) -> Callable[[Any], dict[str, Any]]:
     """Return a parser for responses of the form {section: [{name, body}]}."""
     return lambda response: {entry["name"]: entry[body] for entry in response[section]}
 
 
-def _named(response: Any) -> dict[str, Any]:
+def _parse_named(response: Any) -> dict[str, Any]:
     """Parse a response of the form {name: body}, skipping reserved objects."""
     return {name: body for name, body in response.items() if not (body.get("metadata") or {}).get("_reserved")}
 
 
-def _policies(response: Any) -> dict[str, Any]:
+def _parse_policies(response: Any) -> dict[str, Any]:
     """Parse lifecycle policies, dropping their version and usage information."""
     return {name: {"policy": entry["policy"]} for name, entry in response.items()}
 
 
-def _repositories(response: Any) -> dict[str, Any]:
+def _parse_repositories(response: Any) -> dict[str, Any]:
     """Parse repositories, dropping the UUID that each gets with its first snapshot."""
     return {name: {key: entry[key] for key in ("type", "settings")} for name, entry in response.items()}
 
@@ -70,24 +70,24 @@ KINDS: Mapping[str, Kind] = {
         lambda said: dict(said["persistent"]),
         "/_cluster/settings?flat_settings=true",
     ),
-    "repositories": Kind("snapshot repository", "/_snapshot", _repositories),
+    "repositories": Kind("snapshot repository", "/_snapshot", _parse_repositories),
     "snapshot_lifecycles": Kind(
         "snapshot lifecycle", "/_slm/policy", lambda said: {name: entry["policy"] for name, entry in said.items()}
     ),
-    "lifecycles": Kind("lifecycle", "/_ilm/policy", _policies),
-    "pipelines": Kind("ingest pipeline", "/_ingest/pipeline", _named),
+    "lifecycles": Kind("lifecycle", "/_ilm/policy", _parse_policies),
+    "pipelines": Kind("ingest pipeline", "/_ingest/pipeline", _parse_named),
     "component_templates": Kind(
-        "component template", "/_component_template", _listed("component_templates", "component_template")
+        "component template", "/_component_template", _list_parser("component_templates", "component_template")
     ),
-    "index_templates": Kind("index template", "/_index_template", _listed("index_templates", "index_template")),
-    "roles": Kind("role", "/_security/role", _named),
-    "role_mappings": Kind("role mapping", "/_security/role_mapping", _named),
-    "users": Kind("user", "/_security/user", _named),
+    "index_templates": Kind("index template", "/_index_template", _list_parser("index_templates", "index_template")),
+    "roles": Kind("role", "/_security/role", _parse_named),
+    "role_mappings": Kind("role mapping", "/_security/role_mapping", _parse_named),
+    "users": Kind("user", "/_security/user", _parse_named),
 }
 #: The setting that enables shard allocation, and its temporary value during a restart.
-ALLOCATION, NARROW = "cluster.routing.allocation.enable", "primaries"
+ALLOCATION, PRIMARIES_ONLY = "cluster.routing.allocation.enable", "primaries"
 #: The allocation exclusion setting, and the marker (never a host name) that precedes a member under removal.
-EXCLUDED, LEAVES = "cluster.routing.allocation.exclude._name", "holdfast_leaves"
+EXCLUDED, REMOVAL_MARKER = "cluster.routing.allocation.exclude._name", "holdfast_leaves"
 LEDGER_KEY = ("component_templates", LEDGER)
 #: The section of live objects that holds transient cluster settings. They override persistent ones.
 TRANSIENT = "transient"
@@ -103,18 +103,18 @@ def fingerprint(body: Any) -> str:
 
     def normalize(value: Any) -> Any:
         if isinstance(value, Mapping):
-            return {name: normalize(item) for name, item in value.items() if name not in OWN}
+            return {name: normalize(item) for name, item in value.items() if name not in GENERATED_FIELDS}
         return [normalize(item) for item in value] if isinstance(value, list) else value
 
     return hashlib.sha256(json.dumps(normalize(body), sort_keys=True).encode()).hexdigest()[:16]
 
 
-def told(key: Key) -> str:
+def display_name(key: Key) -> str:
     """Return the display name of an object."""
     return f"{KINDS[key[0]].words} {key[1]}"
 
 
-def where(key: Key) -> str:
+def object_path(key: Key) -> str:
     """Return the path of an object."""
     return KINDS[key[0]].place + path(key[1])
 
@@ -163,17 +163,17 @@ def declared(given: Mapping[str, Any]) -> Objects:
     return objects
 
 
-def excluding(value: str | None, name: str) -> str:
+def add_exclusion(value: str | None, name: str) -> str:
     """Return the allocation exclusion with the member under removal added."""
-    return ",".join(filter(None, [not_excluding(value), LEAVES, name]))
+    return ",".join(filter(None, [remove_exclusion(value), REMOVAL_MARKER, name]))
 
 
-def not_excluding(value: str | None) -> str | None:
+def remove_exclusion(value: str | None) -> str | None:
     """Return the allocation exclusion without the member under removal."""
-    return (value or "").partition(LEAVES)[0].rstrip(",") or None
+    return (value or "").partition(REMOVAL_MARKER)[0].rstrip(",") or None
 
 
-Marks = tuple[str, str]
+Fingerprints = tuple[str, str]
 
 
 def _meta(live: Objects, place: Key) -> Mapping[str, Any]:
@@ -185,7 +185,7 @@ def _meta(live: Objects, place: Key) -> Mapping[str, Any]:
     return meta
 
 
-def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> dict[Key, Marks]:
+def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> dict[Key, Fingerprints]:
     """Return the previously declared objects with their declared and stored fingerprints."""
     return {
         (section, name): (declared_hash, stored_hash)
@@ -193,17 +193,17 @@ def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> dict[Key, Marks]:
     }
 
 
-def read_seals(live: Objects, place: Key = LEDGER_KEY) -> dict[str, str]:
+def read_password_digests(live: Objects, place: Key = LEDGER_KEY) -> dict[str, str]:
     """Return the digests of the verified passwords, by user."""
     return dict(_meta(live, place).get("seals", {}))
 
 
-def seal(held: str, password: str) -> str:
+def password_digest(held: str, password: str) -> str:
     """Bind a password to its stored hash. The digest reveals nothing to anyone who cannot read that hash."""
     return hashlib.sha256(f"{held}\n{password}".encode()).hexdigest()[:32]
 
 
-def ledger_body(ledger: Mapping[Key, Marks], seals: Mapping[str, str] | None = None) -> dict[str, Any]:
+def ledger_body(ledger: Mapping[Key, Fingerprints], seals: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return the component template that holds a ledger."""
     objects = sorted([*key, *fingerprints] for key, fingerprints in ledger.items())
     return {"template": {}, "_meta": {"format": 1, "objects": objects, "seals": dict(seals or {})}}
@@ -222,7 +222,7 @@ class Plan:
     removes: list[Key] = field(default_factory=list)
     overrides: list[str] = field(default_factory=list)
     left: list[Key] = field(default_factory=list)
-    ledger: dict[Key, Marks] = field(default_factory=dict)
+    ledger: dict[Key, Fingerprints] = field(default_factory=dict)
     forgets: bool = False
     rejoins: bool = False
     steps: list[str] = field(default_factory=list)
@@ -246,19 +246,19 @@ def plan(wanted: Objects, live: Objects, place: Key = LEDGER_KEY) -> Plan:
         if current is not None and changes.ledger.get(key) == (fingerprint(body), fingerprint(current)):
             continue
         changes.writes[key] = body
-        changes.steps.append(f"{'add' if current is None else 'change'} {told(key)}")
-        changes.after[told(key)] = body
+        changes.steps.append(f"{'add' if current is None else 'change'} {display_name(key)}")
+        changes.after[display_name(key)] = body
         if current is not None:
-            changes.before[told(key)] = current
+            changes.before[display_name(key)] = current
     for section, name in wanted:
         if section == "settings" and (TRANSIENT, name) in live:
             changes.overrides.append(name)
             changes.steps.append(f"clear the transient value that overrides cluster setting {name}")
             changes.before[f"transient cluster setting {name}"] = live[TRANSIENT, name]
-    if live.get(("settings", ALLOCATION)) == NARROW:  # left by an interrupted restart
+    if live.get(("settings", ALLOCATION)) == PRIMARIES_ONLY:  # left by an interrupted restart
         changes.writes["settings", ALLOCATION] = None
         changes.steps.append("re-enable replica allocation after an interrupted restart")
-    if LEAVES in live.get(("settings", EXCLUDED), ""):
+    if REMOVAL_MARKER in live.get(("settings", EXCLUDED), ""):
         changes.rejoins = True
         changes.steps.append("clear the allocation exclusion of an interrupted member removal")
     order = list(KINDS)
@@ -270,6 +270,6 @@ def plan(wanted: Objects, live: Objects, place: Key = LEDGER_KEY) -> Plan:
             changes.left.append(key)
             continue
         changes.removes.append(key)
-        changes.steps.append(f"remove {told(key)}")
-        changes.before[told(key)] = live[key]
+        changes.steps.append(f"remove {display_name(key)}")
+        changes.before[display_name(key)] = live[key]
     return changes

@@ -19,18 +19,18 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Unsure, path
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, path
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read, write
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: The key of Holdfast's section in a snapshot's metadata.
-MARK = "holdfast"
+METADATA_KEY = "holdfast"
 #: Maximum number of snapshot requests if the response is lost.
 _TRIES = 5
 #: Seconds to wait for the primary shards of a member that restarts.
-RESTART = 300
+RESTART_TIMEOUT = 300
 #: The time format that identifies each retention period. The latest snapshot of a period is kept.
 PERIODS = {
     "last": "%Y%m%d%H%M%S",
@@ -64,7 +64,7 @@ class Settings:
         return restic.Settings("elasticsearch", "", (), names, "", "", self.every, self.keep)
 
 
-def identity(client: Client) -> str:
+def cluster_uuid(client: Client) -> str:
     """Return the cluster UUID."""
     return str(read(client, "/_cluster/state/version")["cluster_uuid"])
 
@@ -74,36 +74,38 @@ def replaced(client: Client) -> list[str]:
     return str(read(client, "/_cluster/settings?flat_settings=true")["persistent"].get(REPLACES, "")).split()
 
 
-def listed(client: Client, repository: str) -> list[dict[str, Any]]:
+def list_snapshots(client: Client, repository: str) -> list[dict[str, Any]]:
     """Return all of Holdfast's snapshots in a repository, as Elasticsearch describes them."""
     entries = read(client, f"{path('_snapshot', repository)}/*")["snapshots"]
-    return [entry for entry in entries if MARK in (entry.get("metadata") or {})]
+    return [entry for entry in entries if METADATA_KEY in (entry.get("metadata") or {})]
 
 
-def copies(repository: str, entries: Sequence[Mapping[str, Any]]) -> list[Copy]:
+def successful_snapshots(repository: str, entries: Sequence[Mapping[str, Any]]) -> list[StoredBackup]:
     """Return the successful snapshots among the results of `list_snapshots`."""
     return [
-        Copy(repository, str(entry["snapshot"]), entry["start_time_in_millis"] / 1000)
+        StoredBackup(repository, str(entry["snapshot"]), entry["start_time_in_millis"] / 1000)
         for entry in entries
         if entry["state"] == "SUCCESS"
     ]
 
 
-def all_copies(client: Client, settings: Settings, cluster: str = "") -> dict[str, list[Copy] | str]:
+def snapshots_by_repository(
+    client: Client, settings: Settings, cluster: str = ""
+) -> dict[str, list[StoredBackup] | str]:
     """Return each repository's snapshots, optionally of one cluster only, or the error from reading it."""
-    result: dict[str, list[Copy] | str] = {}
+    result: dict[str, list[StoredBackup] | str] = {}
     for name in settings.repositories:
         try:
-            entries = listed(client, name)
-            result[name] = copies(
-                name, [entry for entry in entries if cluster in ("", entry["metadata"][MARK]["cluster"])]
+            entries = list_snapshots(client, name)
+            result[name] = successful_snapshots(
+                name, [entry for entry in entries if cluster in ("", entry["metadata"][METADATA_KEY]["cluster"])]
             )
         except Failed as error:
             result[name] = str(error)
     return result
 
 
-def surplus(
+def obsolete_snapshots(
     entries: Sequence[Mapping[str, Any]], cluster: str, keep: Mapping[str, Any], repository: str, now: float
 ) -> list[str]:
     """Return the names of this cluster's failed and expired snapshots.
@@ -115,11 +117,13 @@ def surplus(
         raise Failed(f"elasticsearch_backup_keep.{unknown[0]}: unknown period; use {', '.join(PERIODS)}")
     counts = {period: -1 if count == "unlimited" else int(count) for period, count in keep.items()}
     own = [
-        entry for entry in entries if entry["metadata"][MARK]["cluster"] == cluster and entry["state"] != "IN_PROGRESS"
+        entry
+        for entry in entries
+        if entry["metadata"][METADATA_KEY]["cluster"] == cluster and entry["state"] != "IN_PROGRESS"
     ]
-    successful = {copy.id: copy for copy in copies(repository, own)}
-    on_demand = {entry["snapshot"] for entry in own if entry["metadata"][MARK]["demanded"]}
-    kept = {name for name in on_demand & set(successful) if now - successful[name].time < restic.DEMANDED_DAYS * 86400}
+    successful = {copy.id: copy for copy in successful_snapshots(repository, own)}
+    on_demand = {entry["snapshot"] for entry in own if entry["metadata"][METADATA_KEY]["demanded"]}
+    kept = {name for name in on_demand & set(successful) if now - successful[name].time < restic.ON_DEMAND_DAYS * 86400}
     scheduled = sorted((copy for name, copy in successful.items() if name not in on_demand), key=lambda copy: copy.time)
     kept |= {copy.id for copy in (scheduled[-1:] if any(counts.values()) else scheduled)}
     for period, count in counts.items():
@@ -132,7 +136,7 @@ def _status(client: Client) -> str:
     return str(read(client, "/_cluster/health")["status"])
 
 
-def make(client: Client, repository: str, cluster: str, exclude: Sequence[str] = (), *, demanded: bool) -> str:
+def take_snapshot(client: Client, repository: str, cluster: str, exclude: Sequence[str] = (), *, demanded: bool) -> str:
     """Take a snapshot, and wait until it is complete. Returns its name. Raises Failed.
 
     A member that restarts fails the snapshot of its primary shards, and of indices without replicas until it is back.
@@ -143,7 +147,7 @@ def make(client: Client, repository: str, cluster: str, exclude: Sequence[str] =
     except Failed:
         if _status(client) == "green":
             raise
-        deadline = time.monotonic() + RESTART
+        deadline = time.monotonic() + RESTART_TIMEOUT
         while _status(client) == "red":
             if time.monotonic() > deadline:
                 raise
@@ -155,7 +159,7 @@ def _attempt(client: Client, repository: str, cluster: str, exclude: Sequence[st
     name = time.strftime("%Y%m%d%H%M%S", time.gmtime()) + secrets.token_hex(2)
     endpoint = path("_snapshot", repository, name)
     body: dict[str, Any] = {
-        "metadata": {MARK: {"cluster": cluster, "demanded": demanded, "replaces": replaced(client)}}
+        "metadata": {METADATA_KEY: {"cluster": cluster, "demanded": demanded, "replaces": replaced(client)}}
     }
     if exclude:
         body["indices"] = ["*", *(f"-{pattern}" for pattern in exclude)]
@@ -168,7 +172,7 @@ def _attempt(client: Client, repository: str, cluster: str, exclude: Sequence[st
         # Whatever the response was, look the snapshot up by name to see whether it has started.
         if entries := read(client, f"{endpoint}?ignore_unavailable=true")["snapshots"]:
             break
-        if not isinstance(failure, Unsure):
+        if not isinstance(failure, OutcomeUnknown):
             raise failure
     while entries and entries[0]["state"] == "IN_PROGRESS":
         time.sleep(1)
@@ -193,19 +197,21 @@ def backup(client: Client, settings: Settings, *, demanded: bool) -> dict[str, d
     Returns `id`, `time`, `seconds`, `bytes` and `error` for each repository, and writes them as Prometheus metrics.
     """
     outcome: dict[str, dict[str, Any]] = {}
-    with restic.alone(settings.shared):
-        cluster = identity(client)
+    with restic.backup_lock(settings.shared):
+        cluster = cluster_uuid(client)
         for repository in settings.repositories:
             result: dict[str, Any] = {"id": "", "time": time.time(), "bytes": 0, "error": ""}
             try:
-                result["id"] = make(client, repository, cluster, settings.exclude, demanded=demanded)
+                result["id"] = take_snapshot(client, repository, cluster, settings.exclude, demanded=demanded)
                 result["bytes"] = size(client, repository, result["id"])
-                for old in surplus(listed(client, repository), cluster, settings.keep, repository, time.time()):
+                for old in obsolete_snapshots(
+                    list_snapshots(client, repository), cluster, settings.keep, repository, time.time()
+                ):
                     write(client, path("_snapshot", repository, old), "DELETE")
             except Failed as error:
                 result["error"] = str(error)
             outcome[repository] = {**result, "seconds": round(time.time() - result["time"], 1)}
-        restic.tell(settings.shared, outcome, max(result["bytes"] for result in outcome.values()))
+        restic.write_metrics(settings.shared, outcome, max(result["bytes"] for result in outcome.values()))
     return outcome
 
 

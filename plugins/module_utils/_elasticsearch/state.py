@@ -13,13 +13,13 @@ from contextlib import contextmanager
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, Unsure
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, leaving
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, removal
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    ALL,
+    CLUSTER_TIMEOUT,
     Client,
-    admits,
+    accepts_login,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
     KINDS,
@@ -31,21 +31,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
 #: Maximum number of concurrent requests.
-_AT_ONCE = 8
+_CONCURRENCY = 8
 #: Maximum number of results of a search.
-USERS = 10_000
+MAX_USERS = 10_000
 
 
-def _all(act: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
+def _parallel_map(act: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
+    with ThreadPoolExecutor(_CONCURRENCY) as pool:
         return list(pool.map(act, items))
 
 
-def _section(client: Client, member: str, section: str) -> Objects:
+def _read_section(client: Client, member: str, section: str) -> Objects:
     """Read all objects of a kind. Raises Failed if this distribution does not support the kind."""
     kind = KINDS[section]
     try:
-        response = client.ask(member, kind.all, seconds=ALL)
+        response = client.request_member(member, kind.all, seconds=CLUSTER_TIMEOUT)
     except Refused as error:
         if error.status == HTTPStatus.NOT_FOUND:
             return {}
@@ -63,46 +63,50 @@ def _section(client: Client, member: str, section: str) -> Objects:
 
 def read(client: Client, member: str, wanted: Objects, place: Key = LEDGER_KEY) -> Objects:
     """Read all settings, and all objects of the kinds that are or were declared."""
-    live = _section(client, member, LEDGER_KEY[0])
+    live = _read_section(client, member, LEDGER_KEY[0])
     sections = {"settings", *(section for section, _ in (*wanted, *rules.read_ledger(live, place)))} - {LEDGER_KEY[0]}
-    for objects in _all(lambda section: _section(client, member, section), sorted(sections)):
+    for objects in _parallel_map(lambda section: _read_section(client, member, section), sorted(sections)):
         live.update(objects)
     return live
 
 
-def strangers(client: Client, member: str, passwords: Mapping[str, str]) -> list[str]:
+def rejected_users(client: Client, member: str, passwords: Mapping[str, str]) -> list[str]:
     """Return the users whose declared password is rejected."""
     url = client.members[member]
-    results = _all(lambda name: admits(url, client.ca, name, passwords[name]), passwords)
+    results = _parallel_map(lambda name: accepts_login(url, client.ca, name, passwords[name]), passwords)
     return [name for name, accepted in zip(passwords, results) if not accepted]
 
 
-def seals(client: Client, member: str, passwords: Mapping[str, str]) -> dict[str, str]:
+def password_digests(client: Client, member: str, passwords: Mapping[str, str]) -> dict[str, str]:
     """Return, by user, a digest that binds the password to its stored hash.
 
     By design, a login costs a member 0.1 s of CPU time. A verified password is therefore recognized by its digest until
     the password or the hash changes. Users whose hash cannot be read are omitted.
     """
-    query = {"size": USERS, "_source": ["username", "password"], "query": {"term": {"type": "user"}}}
+    query = {"size": MAX_USERS, "_source": ["username", "password"], "query": {"term": {"type": "user"}}}
     try:
-        response = client.ask(member, "/.security/_search", method="POST", body=query, seconds=ALL)
+        response = client.request_member(
+            member, "/.security/_search", method="POST", body=query, seconds=CLUSTER_TIMEOUT
+        )
     except Refused:
         return {}
     hashes = {hit["_source"]["username"]: hit["_source"]["password"] for hit in response["hits"]["hits"]}
-    return {name: rules.seal(hashes[name], passwords[name]) for name in passwords if name in hashes}
+    return {name: rules.password_digest(hashes[name], passwords[name]) for name in passwords if name in hashes}
 
 
 def revoke_keys(client: Client, member: str, user: str) -> None:
     """Invalidate all API keys of a user."""
     try:
-        client.ask(member, keys.PLACE, method="DELETE", body={"username": user}, seconds=ALL)
+        client.request_member(
+            member, keys.API_KEY_PATH, method="DELETE", body={"username": user}, seconds=CLUSTER_TIMEOUT
+        )
     except Refused as error:
         if error.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
             raise
 
 
 @contextmanager
-def _without_heirs(client: Client, member: str, user: str) -> Iterator[None]:
+def _revoking_keys(client: Client, member: str, user: str) -> Iterator[None]:
     """Invalidate the API keys of a user, if given, around its removal, because they would otherwise stay valid.
 
     Do it before, in case the run is interrupted, and again after, in case a key was created in between.
@@ -130,23 +134,29 @@ def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
 
     def put(key: Key, **changes: int) -> set[str]:
         try:
-            client.ask(member, rules.where(key), method="PUT", body={**found.writes[key], **changes}, seconds=ALL)
+            client.request_member(
+                member,
+                rules.object_path(key),
+                method="PUT",
+                body={**found.writes[key], **changes},
+                seconds=CLUSTER_TIMEOUT,
+            )
         except Refused as error:
             if (others := _overlapping(error)) and not changes:
                 return others
-            raise Refused(f"{rules.told(key)}: {error}", error.status) from error
+            raise Refused(f"{rules.display_name(key)}: {error}", error.status) from error
         return set()
 
     templates = [key for key in found.writes if key[0] == "index_templates"]
     obsolete = {name for section, name in found.removes if section == "index_templates"}
     # A second attempt, because another template may just have released the pattern.
-    refused = [key for key, others in zip(templates, _all(put, templates)) if others]
+    refused = [key for key, others in zip(templates, _parallel_map(put, templates)) if others]
     provisional = []
     for key in refused:
         others = put(key)
         if others - obsolete:
             raise Failed(
-                f"{rules.told(key)}: its patterns overlap those of {', '.join(sorted(others - obsolete))} at the "
+                f"{rules.display_name(key)}: its patterns overlap those of {', '.join(sorted(others - obsolete))} at the "
                 "same priority; give one of them another priority"
             )
         if others:
@@ -164,48 +174,48 @@ def _write(client: Client, member: str, planned: rules.Plan, passwords: Mapping[
         if key[0] == "users" and key not in live:  # a disabled user gets a random password
             body = {**body, "password": passwords.get(key[1]) or secrets.token_urlsafe(32)}
         try:
-            with _without_heirs(client, member, key[1] if disabling else ""):
-                client.ask(member, rules.where(key), method="PUT", body=body, seconds=ALL)
+            with _revoking_keys(client, member, key[1] if disabling else ""):
+                client.request_member(member, rules.object_path(key), method="PUT", body=body, seconds=CLUSTER_TIMEOUT)
         except Refused as error:
-            raise Refused(f"{rules.told(key)}: {error}", error.status) from error
+            raise Refused(f"{rules.display_name(key)}: {error}", error.status) from error
 
     def delete(key: Key) -> None:
         try:
-            with _without_heirs(client, member, key[1] if key[0] == "users" else ""):
-                client.ask(member, rules.where(key), method="DELETE", seconds=ALL)
+            with _revoking_keys(client, member, key[1] if key[0] == "users" else ""):
+                client.request_member(member, rules.object_path(key), method="DELETE", seconds=CLUSTER_TIMEOUT)
         except Refused as error:
             if error.status != HTTPStatus.NOT_FOUND:
-                raise Refused(f"cannot remove {rules.told(key)}: {error}", error.status) from error
+                raise Refused(f"cannot remove {rules.display_name(key)}: {error}", error.status) from error
 
     if planned.rejoins:
-        leaving.stay(client)
+        removal.clear_exclusions(client)
     settings = {name: body for (section, name), body in planned.writes.items() if section == "settings"}
     settings.update({name: None for section, name in planned.removes if section == "settings"})
     if settings or planned.overrides:
         body = {"persistent": settings, rules.TRANSIENT: dict.fromkeys(planned.overrides)}
-        client.ask(member, KINDS["settings"].place, method="PUT", body=body, seconds=ALL)
+        client.request_member(member, KINDS["settings"].place, method="PUT", body=body, seconds=CLUSTER_TIMEOUT)
     provisional: list[Key] = []
     for section in list(KINDS)[1:]:
         if section == "index_templates":
             provisional = _put_templates(client, member, planned)
         else:
-            _all(put, [key for key in planned.writes if key[0] == section])
+            _parallel_map(put, [key for key in planned.writes if key[0] == section])
     for section in reversed(list(KINDS)[1:]):
-        _all(delete, [key for key in planned.removes if key[0] == section])
-    _all(put, provisional)
+        _parallel_map(delete, [key for key in planned.removes if key[0] == section])
+    _parallel_map(put, provisional)
 
 
-def _remember(client: Client, member: str, wanted: Objects, passwords: Mapping[str, str], place: Key) -> None:
+def _update_ledger(client: Client, member: str, wanted: Objects, passwords: Mapping[str, str], place: Key) -> None:
     """Record the declared and stored objects in the ledger. Raises Failed if an object was not stored."""
     live = read(client, member, wanted, place)
-    missing = [rules.told(key) for key in wanted if key not in live]
+    missing = [rules.display_name(key) for key in wanted if key not in live]
     if missing:
         raise Failed(f"Elasticsearch accepted these objects but did not store them: {', '.join(missing)}")
     ledger = {key: (rules.fingerprint(body), rules.fingerprint(live[key])) for key, body in wanted.items()}
-    digests = seals(client, member, passwords) if passwords else {}
-    if (ledger, digests) != (rules.read_ledger(live, place), rules.read_seals(live, place)):
+    digests = password_digests(client, member, passwords) if passwords else {}
+    if (ledger, digests) != (rules.read_ledger(live, place), rules.read_password_digests(live, place)):
         body = rules.ledger_body(ledger, digests)
-        client.ask(member, rules.where(place), method="PUT", body=body, seconds=ALL)
+        client.request_member(member, rules.object_path(place), method="PUT", body=body, seconds=CLUSTER_TIMEOUT)
 
 
 def reconcile(
@@ -216,7 +226,7 @@ def reconcile(
     *,
     check: bool = False,
     owner: str = "",
-    seconds: float = ALL,
+    seconds: float = CLUSTER_TIMEOUT,
     clock: Clock = REAL,
 ) -> tuple[rules.Plan, Sequence[str]]:
     """Apply the desired state, and return the plan and the users whose password was set. Raises Failed.
@@ -231,21 +241,23 @@ def reconcile(
             planned = rules.plan(wanted, live, ledger_key)
             existing = {name: passwords[name] for name in passwords if ("users", name) in live}
             digests, verified = (
-                (seals(client, member, existing) if existing else {}),
-                rules.read_seals(live, ledger_key),
+                (password_digests(client, member, existing) if existing else {}),
+                rules.read_password_digests(live, ledger_key),
             )
             unverified = {
                 name: existing[name] for name in existing if name not in digests or digests[name] != verified.get(name)
             }
-            outdated = strangers(client, member, unverified)
+            outdated = rejected_users(client, member, unverified)
             first = first or (planned, outdated)
             if not check and (planned.due or outdated or set(unverified) & set(digests)):
                 _write(client, member, planned, passwords, live)
                 for name in outdated:
-                    endpoint = f"{rules.where(('users', name))}/_password"
-                    client.ask(member, endpoint, method="PUT", body={"password": passwords[name]}, seconds=ALL)
-                _remember(client, member, wanted, passwords, ledger_key)
-        except (Refused, Unsure) as error:
+                    endpoint = f"{rules.object_path(('users', name))}/_password"
+                    client.request_member(
+                        member, endpoint, method="PUT", body={"password": passwords[name]}, seconds=CLUSTER_TIMEOUT
+                    )
+                _update_ledger(client, member, wanted, passwords, ledger_key)
+        except (Refused, OutcomeUnknown) as error:
             transient = not isinstance(error, Refused) or error.status == HTTPStatus.SERVICE_UNAVAILABLE
             if not transient or clock.now() >= deadline:
                 raise

@@ -16,10 +16,10 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Query the node for its master and, on the master, the cluster health. Raises Failed."""
     access, name = guard["access"], guard["name"]
     client = elasticsearch.Client(guard["members"], access["ca"], access["user"], access["password"])
-    master = elasticsearch.look(client, name).master
+    master = elasticsearch.get_view(client, name).master
     if master != name:
         return Report(bool(master), [] if master else ["no master"], role="node", leader=False)
-    health = client.ask(name, "/_cluster/health?local=true")
+    health = client.request_member(name, "/_cluster/health?local=true")
     missing = health["unassigned_shards"] + health["initializing_shards"]
     problems = (
         [] if health["status"] == "green" else [f"the cluster is {health['status']}: {missing} shards not active"]

@@ -11,35 +11,35 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 
 #: The last minor version of each major one: the only one that can be upgraded to the next major version.
-LAST: Mapping[int, int] = {6: 8, 7: 17, 8: 19}
+LAST_MINOR: Mapping[int, int] = {6: 8, 7: 17, 8: 19}
 #: Releases that are older than that last minor version, each with the series to upgrade from instead.
-EARLY: Mapping[tuple[int, int], tuple[int, int]] = {(9, 0): (8, 18)}
+EARLY_RELEASES: Mapping[tuple[int, int], tuple[int, int]] = {(9, 0): (8, 18)}
 #: The multiplier of the major version in `index.version.created`.
 _MAJOR = 1_000_000
 
 
-def refusal(before: str, after: str) -> str:
+def upgrade_error(before: str, after: str) -> str:
     """Return why a member cannot be upgraded from one version to another; empty if it can."""
     old, new = parse(before), parse(after)
     if new < old:
         return f"Elasticsearch {before} cannot be downgraded to {after}"
     if new[0] == old[0]:
         return ""
-    if old[0] not in LAST:
+    if old[0] not in LAST_MINOR:
         return f"a newer Holdfast is needed to determine the upgrade path from Elasticsearch {old[0]} to {after}"
-    if EARLY.get(new[:2]) == old[:2]:
+    if EARLY_RELEASES.get(new[:2]) == old[:2]:
         return ""
     # The last minor version of this major one, or else of the next.
-    major = old[0] if old[1] < LAST[old[0]] else old[0] + 1
+    major = old[0] if old[1] < LAST_MINOR[old[0]] else old[0] + 1
     if major < new[0]:
-        early = EARLY.get(new[:2], (0, 0))
-        minor = early[1] if early[0] == major else LAST.get(major)
+        early = EARLY_RELEASES.get(new[:2], (0, 0))
+        minor = early[1] if early[0] == major else LAST_MINOR.get(major)
         step = str(major) if minor is None else f"{major}.{minor}"
         return (
             f"Elasticsearch {before} cannot be upgraded directly to {after}: "
             f'upgrade to {step} first, with elasticsearch_version: "{step}"'
         )
-    if new[:2] in EARLY:
+    if new[:2] in EARLY_RELEASES:
         return (
             f"Elasticsearch {before} cannot be upgraded to {after}, which was released before it: "
             f"upgrade to {new[0]}.{new[1] + 1} or later"
@@ -47,7 +47,7 @@ def refusal(before: str, after: str) -> str:
     return ""
 
 
-REFUSALS = {"elasticsearch": refusal}
+REFUSALS = {"elasticsearch": upgrade_error}
 
 
 def unreadable(indices: Mapping[str, Any], target: str) -> list[str]:

@@ -17,10 +17,10 @@ from dataclasses import dataclass, field
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
     INVALID_ARGUMENT,
     Client,
+    OutcomeUnknown,
     Refused,
-    Unsure,
-    plain,
-    text,
+    decode_field,
+    encode_field,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -97,13 +97,13 @@ def plan(
             steps.append(Step("auth/user/add", secret, f"add user {user.name}"))
         elif user.name in actual.leaking or (password and user.name not in actual.matching):
             steps.append(Step("auth/user/changepw", secret, f"set the password of {user.name}"))
-        steps.extend(_rights(actual, user))
+        steps.extend(_permission_steps(actual, user))
     if not actual.enabled:
         steps.append(Step("auth/enable", {}, "enable authentication"))
     return steps
 
 
-def _rights(actual: Actual, user: User) -> Iterator[Step]:
+def _permission_steps(actual: Actual, user: User) -> Iterator[Step]:
     """Yield the requests that grant a user its role, and the role its permissions."""
     role = user.role or user.name
     if role not in actual.roles and (role != ROOT or user.name == ROOT):
@@ -112,10 +112,10 @@ def _rights(actual: Actual, user: User) -> Iterator[Step]:
         current = actual.roles.get(role, frozenset())
         desired = {(prefix, range_end(prefix), "READWRITE") for prefix in user.prefixes}
         for key, end, kind in sorted(desired - current):  # replaces a weaker permission on the same range
-            permission = {"permType": kind, "key": text(key), "range_end": text(end)}
+            permission = {"permType": kind, "key": encode_field(key), "range_end": encode_field(end)}
             yield Step("auth/role/grant", {"name": role, "perm": permission}, f"grant {role} {key}*")
         for key, end in sorted({item[:2] for item in current} - {item[:2] for item in desired}):
-            body = {"role": role, "key": text(key), "range_end": text(end)}
+            body = {"role": role, "key": encode_field(key), "range_end": encode_field(end)}
             yield Step("auth/role/revoke", body, f"revoke {role} {key}*")
     granted = actual.users.get(user.name, frozenset())
     if role not in granted:
@@ -125,15 +125,15 @@ def _rights(actual: Actual, user: User) -> Iterator[Step]:
         yield Step("auth/user/revoke", {"name": user.name, "role": other}, f"revoke the role {other} from {user.name}")
 
 
-def carry_out(client: Client, steps: Sequence[Step], replan: Callable[[], Sequence[Step]], *, more: int = 2) -> None:
+def apply_steps(client: Client, steps: Sequence[Step], replan: Callable[[], Sequence[Step]], *, more: int = 2) -> None:
     """Send the requests. If a response is lost, plan the remaining steps again and retry, up to `more` times."""
     try:
         for step in steps:
             client.post(step.path, step.body)
-    except Unsure:
+    except OutcomeUnknown:
         if not more:
             raise
-        carry_out(client, replan(), replan, more=more - 1)
+        apply_steps(client, replan(), replan, more=more - 1)
 
 
 def login_works(
@@ -165,7 +165,11 @@ def read(client: Client, access: Mapping[str, str], users: Sequence[User]) -> Ac
         if role in declared:
             permissions = client.post("auth/role/get", {"role": role}).get("perm", [])
             permitted[role] = frozenset(
-                (plain(entry.get("key", "")), plain(entry.get("range_end", "")), entry.get("permType", "READ"))
+                (
+                    decode_field(entry.get("key", "")),
+                    decode_field(entry.get("range_end", "")),
+                    entry.get("permType", "READ"),
+                )
                 for entry in permissions
             )
     existing = [user for user in users if enabled and user.name in granted]

@@ -56,13 +56,13 @@ class Unreachable(Failed):
     """No endpoint responded. The message lists each endpoint with its error."""
 
 
-class Unsure(Failed):
+class OutcomeUnknown(Failed):
     """The response to a write was lost, so it may have been applied, or may still be. The caller must check."""
 
 
 #: Writes that fail, or have a different effect, when repeated. All other requests can be retried: they read, set a
 #: desired state (a password, a key's value), or are bound to a lease that expires.
-ONCE = frozenset(
+NON_IDEMPOTENT = frozenset(
     {
         "auth/role/add",
         "auth/role/revoke",
@@ -78,7 +78,7 @@ ONCE = frozenset(
 # Errors that an unavailable member returns before it attempts a request (api/v3rpc/rpctypes/error.go). The other
 # errors are timeouts.
 _UNHEALTHY = "unhealthy cluster"
-_NOT_DONE = ("no leader", _UNHEALTHY)
+_NOT_ATTEMPTED = ("no leader", _UNHEALTHY)
 
 
 @dataclass(frozen=True)
@@ -111,19 +111,19 @@ class Status:
     db_bytes_used: int = 0
 
 
-def text(value: str) -> str:
+def encode_field(value: str) -> str:
     """Encode a string for a bytes field, which is base64 in the gateway's JSON."""
     return base64.b64encode(value.encode()).decode()
 
 
-def plain(value: str) -> str:
+def decode_field(value: str) -> str:
     """Decode a bytes field to a string."""
     return base64.b64decode(value).decode()
 
 
 #: Read timeout in seconds for requests that involve passwords. Hashing one (bcrypt, --bcrypt-cost 10) takes about 50 ms
 #: of CPU, and several seconds under CPU contention.
-_HASHED = 20.0
+_AUTH_READ_TIMEOUT = 20.0
 
 
 class _Connection(http.client.HTTPSConnection):
@@ -131,10 +131,10 @@ class _Connection(http.client.HTTPSConnection):
 
     def connect(self) -> None:
         super().connect()
-        self.sock.settimeout(max(self.timeout or 0, _HASHED))
+        self.sock.settimeout(max(self.timeout or 0, _AUTH_READ_TIMEOUT))
 
 
-class _Patient(urllib.request.HTTPSHandler):
+class _AuthTimeoutHandler(urllib.request.HTTPSHandler):
     """Allows a member time to hash a password. An unreachable member still fails after the normal connect timeout."""
 
     def __init__(self, context: ssl.SSLContext) -> None:
@@ -146,7 +146,7 @@ class _Patient(urllib.request.HTTPSHandler):
         return self.do_open(kind, req, context=self.context)
 
 
-def signed(key: str, user: str) -> str:
+def sign_token(key: str, user: str) -> str:
     """Sign a token as a member with this key would (JWT, HS256; server/auth/jwt.go), only to test the key.
 
     The token grants no access: it has auth revision 1, and any cluster with a user has a later revision.
@@ -192,7 +192,9 @@ class Client:
             except (OSError, ssl.SSLError) as error:
                 raise Unreachable(f"cannot read the etcd client certificates ({ca}, {certificate}): {error}") from error
             # Traffic between cluster members must not use an environment proxy.
-            self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), _Patient(context=tls))
+            self._opener = urllib.request.build_opener(
+                urllib.request.ProxyHandler({}), _AuthTimeoutHandler(context=tls)
+            )
         return self._opener
 
     def _post_to(self, endpoint: str, path: str, body: Mapping[str, object]) -> dict[str, Any]:
@@ -215,11 +217,11 @@ class Client:
                 detail.get("code", -1),
             ) from error
 
-    def knows(self, key: str, user: str) -> None:
+    def check_token_key(self, key: str, user: str) -> None:
         """Raise Refused with UNAUTHENTICATED if the first endpoint does not sign tokens with this key."""
-        self._token = signed(key, user)
+        self._token = sign_token(key, user)
         try:
-            self._post_to(self.endpoints[0], "kv/range", {"key": text("/")})
+            self._post_to(self.endpoints[0], "kv/range", {"key": encode_field("/")})
         except Refused as refusal:
             if "auth store is old" not in str(refusal):  # this error means that the signature was valid
                 raise
@@ -241,7 +243,7 @@ class Client:
             try:
                 if self.user and self._token is None and path != "auth/authenticate":
                     self._authenticate(endpoint)
-                once = path in ONCE
+                once = path in NON_IDEMPOTENT
                 response = self._post_to(endpoint, path, body or {})
             except Refused as refusal:
                 # "revision of auth store is old": the users have changed since the token was issued.
@@ -251,14 +253,16 @@ class Client:
                     return self.post(path, body, again=False)
                 if refusal.code not in (DEADLINE_EXCEEDED, UNAVAILABLE):
                     raise
-                if once and not any(fragment in str(refusal) for fragment in _NOT_DONE):
-                    raise Unsure(f"{refusal}; the request may still have been applied") from refusal
+                if once and not any(fragment in str(refusal) for fragment in _NOT_ATTEMPTED):
+                    raise OutcomeUnknown(f"{refusal}; the request may still have been applied") from refusal
                 unavailable = refusal
                 continue
             except (OSError, http.client.HTTPException, ValueError) as error:
                 # urllib wraps errors that occur before the request is fully sent.
                 if once and not isinstance(error, urllib.error.URLError):
-                    raise Unsure(f"etcd {endpoint} did not report whether {path} was applied: {error}") from error
+                    raise OutcomeUnknown(
+                        f"etcd {endpoint} did not report whether {path} was applied: {error}"
+                    ) from error
                 reasons.append(f"{endpoint}: {getattr(error, 'reason', error)}")
                 continue
             self.endpoints.remove(endpoint)
@@ -301,7 +305,7 @@ class Client:
         """
         try:
             self._reconfigure("add", {"peerURLs": [peer_url], "isLearner": True})
-        except Unsure:
+        except OutcomeUnknown:
             members = self.members()
             if not any(peer_url in member.peer_urls for member in members):
                 raise
@@ -323,7 +327,7 @@ class Client:
         """Remove a member from the cluster."""
         try:
             self._reconfigure("remove", {"ID": member_id})
-        except Unsure:
+        except OutcomeUnknown:
             if any(member.id == member_id for member in self.members()):
                 raise
 
@@ -379,9 +383,9 @@ class Client:
                 results[member.id] = str(error) if member.client_urls else "it never started"
         return results
 
-    def hand_over(self, leader: Member, to: Member) -> None:
+    def transfer_leadership(self, leader: Member, to: Member) -> None:
         """Request a leadership transfer to another voter. The caller must check who the leader is afterwards."""
-        with contextlib.suppress(Unsure):
+        with contextlib.suppress(OutcomeUnknown):
             self.at(leader, timeout=10).post("maintenance/transfer-leadership", {"targetID": to.id})
 
     def alarms(self) -> list[str]:
@@ -393,12 +397,12 @@ class Client:
         ]
 
 
-def connected(access: Mapping[str, Any], endpoints: Sequence[str]) -> Client:
+def create_client(access: Mapping[str, Any], endpoints: Sequence[str]) -> Client:
     """Create a client for these endpoints from module options: TLS files, user and password."""
     return Client(endpoints, **{name: access[name] for name in ("ca", "certificate", "key", "user", "password")})
 
 
-def end_lease(client: Client, lease: str) -> None:
+def revoke_lease(client: Client, lease: str) -> None:
     """Revoke a lease and delete its keys. A lease that is not found has already expired."""
     try:
         client.post("lease/revoke", {"ID": lease})

@@ -13,14 +13,14 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
     Client,
     Member,
+    OutcomeUnknown,
     Status,
-    Unsure,
-    connected,
+    create_client,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Maximum number of log entries by which a member may lag behind the most advanced one.
-BEHIND = 1000
+MAX_LAG = 1000
 
 
 @dataclass(frozen=True)
@@ -46,19 +46,19 @@ class State:
             return response.id
         return next((member.id for member in self.members if member.name == name), "")
 
-    def _newest(self) -> int:
+    def _highest_index(self) -> int:
         return max((status.raft_index for status in self._statuses().values()), default=0)
 
     def down(self, name: str) -> bool:
         """Return whether the member did not report a status."""
         return not isinstance(self.answers.get(name), Status)
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the member reports itself as the leader."""
         response = self.answers.get(name)
         return isinstance(response, Status) and response.leader == response.id
 
-    def _unfit(self, member: Member) -> str:
+    def _voter_problem(self, member: Member) -> str:
         """Return why a member is not a healthy voter, or an empty string if it is one."""
         name = member.name or "(not started)"
         matching = (status for status in self._statuses().values() if status.id == member.id)
@@ -69,8 +69,8 @@ class State:
             return f"{name} is down: {response if isinstance(response, str) else 'it was never started'}"
         if response.leader == "0":
             return f"{name} has no leader"
-        if self._newest() - response.raft_index > BEHIND:
-            return f"{name} lags by {self._newest() - response.raft_index} log entries"
+        if self._highest_index() - response.raft_index > MAX_LAG:
+            return f"{name} lags by {self._highest_index() - response.raft_index} log entries"
         return ""
 
     def reasons(self, name: str) -> list[str]:
@@ -83,14 +83,14 @@ class State:
         if self.error:
             return [f"cannot read the etcd cluster state: {self.error}"]
         own = self._id(name)
-        problems = [reason for member in self.members if member.id != own and (reason := self._unfit(member))]
+        problems = [reason for member in self.members if member.id != own and (reason := self._voter_problem(member))]
         problems += [f"{name} is a learner" for member in self.members if member.id == own and member.learner]
         leaders = {status.leader for status in self._statuses().values()} - {"0"}
         if len(leaders) > 1:
             problems.append(f"members follow different leaders: {', '.join(sorted(leaders))}")
         problems.extend(f"alarm {alarm}" for alarm in self.alarms)
         voters = [member for member in self.members if not member.learner]
-        remaining = sum(1 for member in voters if member.id != own and not self._unfit(member))
+        remaining = sum(1 for member in voters if member.id != own and not self._voter_problem(member))
         quorum = len(voters) // 2 + 1
         if len(voters) > 1 and remaining < quorum:
             problems.append(f"{remaining} of {len(voters)} voters would remain healthy, but the quorum is {quorum}")
@@ -99,7 +99,9 @@ class State:
     def successor(self, name: str) -> str:
         """Return the healthy voter with the most recent log, under its name in the cluster."""
         index = {status.id: status.raft_index for status in self._statuses().values()}
-        candidates = [member for member in self.members if member.id != self._id(name) and not self._unfit(member)]
+        candidates = [
+            member for member in self.members if member.id != self._id(name) and not self._voter_problem(member)
+        ]
         best = max(
             sorted(candidates, key=lambda member: member.name), key=lambda member: index[member.id], default=None
         )
@@ -112,7 +114,7 @@ class State:
         own = [member for member in self.members if member.id == self._id(name)]
         if not own:
             return [f"{name} is not a member of the cluster"]
-        return [reason for reason in [self._unfit(own[0])] if reason]
+        return [reason for reason in [self._voter_problem(own[0])] if reason]
 
 
 class Adapter:
@@ -149,17 +151,17 @@ class Adapter:
         except Failed as error:
             return str(error)
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Transfer the leadership from the member `name` to `successor`."""
         client = self.connect([self.urls[name]])
         target = next((member.id for member in client.members() if member.name == successor), "")
-        with contextlib.suppress(Unsure):  # the caller checks the leader afterwards in any case
+        with contextlib.suppress(OutcomeUnknown):  # the caller checks the leader afterwards in any case
             client.post("maintenance/transfer-leadership", {"targetID": target})
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
-    return Adapter(options["members"], lambda endpoints: connected(options["access"], endpoints))
+    return Adapter(options["members"], lambda endpoints: create_client(options["access"], endpoints))
 
 
-GUARDS = {"etcd": made}
+GUARDS = {"etcd": create_adapter}

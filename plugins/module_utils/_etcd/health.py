@@ -23,7 +23,7 @@ class Reading:
     error: str = ""
 
 
-def judge(expected: Mapping[str, str], reading: Reading, *, quota: int, behind: int = 1000) -> list[str]:
+def find_problems(expected: Mapping[str, str], reading: Reading, *, quota: int, behind: int = 1000) -> list[str]:
     """Return the cluster's problems.
 
     expected maps the names of the declared members to their client URLs. quota is the maximum database size in bytes.
@@ -88,10 +88,10 @@ def read(clients: Mapping[str, Client], anonymous: Client | None) -> Reading:
         members, alarms = reachable[0].members(), reachable[0].alarms()
     except Failed as error:
         return Reading(answers=answers, error=str(error))
-    return Reading(members, answers, alarms, anonymous is not None and _gets_in(anonymous))
+    return Reading(members, answers, alarms, anonymous is not None and _has_access(anonymous))
 
 
-def _gets_in(anonymous: Client) -> bool:
+def _has_access(anonymous: Client) -> bool:
     try:
         anonymous.post("auth/user/list")
     except Failed:

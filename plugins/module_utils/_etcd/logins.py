@@ -23,14 +23,14 @@ def log_in(login: Login, host: str, user: str, password: str) -> None:
         raise
 
 
-def show_token(login: Login, host: str, user: str, password: str) -> None:
+def check_token_key(login: Login, host: str, user: str, password: str) -> None:
     """Test the token signing key, passed as the password. The trailing newline of its file is part of the key."""
     try:
-        _client(login, host).knows(f"{password}\n", user)
+        _client(login, host).check_token_key(f"{password}\n", user)
     except etcd.Refused as refusal:
         if refusal.code == etcd.UNAUTHENTICATED:
             raise Refused(str(refusal)) from refusal
         raise
 
 
-LOGINS = {"etcd": log_in, "etcd_token": show_token}
+LOGINS = {"etcd": log_in, "etcd_token": check_token_key}

@@ -19,12 +19,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-SMALL = 64 * 1024 * 1024  # bytes; defragmenting a smaller database is not worth the pause
-WASTE = 0.5  # unused fraction of the database file
-FULL = 0.8  # fraction of the quota
+MIN_DB_SIZE = 64 * 1024 * 1024  # bytes; defragmenting a smaller database is not worth the pause
+MAX_UNUSED_RATIO = 0.5  # unused fraction of the database file
+MAX_QUOTA_RATIO = 0.8  # fraction of the quota
 
 
-class Refusal(Exception):
+class MaintenanceError(Exception):
     """Maintenance is aborted; the message has the reason."""
 
 
@@ -42,24 +42,26 @@ class Member:
     error: str = ""
 
 
-def wasteful(member: Member) -> bool:
+def is_fragmented(member: Member) -> bool:
     """Return whether the member's database has enough unused space to justify a pause."""
-    return member.size > SMALL and member.size - member.used > WASTE * member.size
+    return member.size > MIN_DB_SIZE and member.size - member.used > MAX_UNUSED_RATIO * member.size
 
 
-def order(members: Sequence[Member], *, alarm: bool) -> list[Member]:
+def defragmentation_order(members: Sequence[Member], *, alarm: bool) -> list[Member]:
     """Return the members to defragment, with the leader last: the fragmented ones, or all of them after an alarm.
 
     Raises MaintenanceError unless every member responds and is a voter, because each one is briefly unavailable.
     """
-    selected = [member for member in members if alarm or wasteful(member)]
+    selected = [member for member in members if alarm or is_fragmented(member)]
     if selected:
         unreachable = [f"{member.endpoint} ({member.error})" for member in members if member.error]
         if unreachable:
-            raise Refusal(f"a member is not responding, so no other member can be paused: {', '.join(unreachable)}")
+            raise MaintenanceError(
+                f"a member is not responding, so no other member can be paused: {', '.join(unreachable)}"
+            )
         joining = [member.endpoint for member in members if member.learner]
         if joining:
-            raise Refusal(f"a member is joining, so no other member can be paused: {', '.join(joining)}")
+            raise MaintenanceError(f"a member is joining, so no other member can be paused: {', '.join(joining)}")
     return sorted(selected, key=lambda member: (member.id == member.leader, member.endpoint))
 
 
@@ -68,7 +70,7 @@ def still_full(members: Sequence[Member], quota: int) -> list[str]:
     return [
         f"{member.endpoint} uses {member.used} of {quota} bytes"
         for member in members
-        if member.error or member.size > FULL * quota
+        if member.error or member.size > MAX_QUOTA_RATIO * quota
     ]
 
 
@@ -79,7 +81,7 @@ def ctl(*arguments: str, endpoint: str = "") -> Any:
     env = {**os.environ, **({"ETCDCTL_ENDPOINTS": endpoint} if endpoint else {})}
     result = subprocess.run(argv, env=env, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     if result.returncode:
-        raise Refusal(f"{' '.join(argv)}: {result.stderr.strip()[-500:]}")
+        raise MaintenanceError(f"{' '.join(argv)}: {result.stderr.strip()[-500:]}")
     return json.loads(result.stdout) if "json" in arguments else result.stdout
 
 
@@ -96,7 +98,7 @@ def parse(endpoint: str, status: Mapping[str, Any]) -> Member:
     )
 
 
-def look() -> list[Member]:
+def read_members() -> list[Member]:
     """Query every member of the cluster."""
     members = []
     for entry in ctl("member", "list", "-w", "json")["members"]:
@@ -106,7 +108,7 @@ def look() -> list[Member]:
             continue
         try:
             status = ctl("endpoint", "status", "-w", "json", endpoint=urls[0])[0]["Status"]
-        except (Refusal, IndexError, KeyError) as error:
+        except (MaintenanceError, IndexError, KeyError) as error:
             members.append(Member(urls[0], error=str(error)))
         else:
             members.append(parse(urls[0], status))
@@ -120,7 +122,7 @@ def defragment(member: Member) -> None:
     while True:
         try:
             ctl("endpoint", "status", endpoint=member.endpoint)  # the health check fails while an alarm is active
-        except Refusal:
+        except MaintenanceError:
             if time.monotonic() > deadline:
                 raise
             time.sleep(0.5)
@@ -132,7 +134,7 @@ def compact(revision: int) -> None:
     """Compact the history before a revision. An interrupted run may already have done so."""
     try:
         ctl("compact", "--physical", str(revision))
-    except Refusal as refusal:
+    except MaintenanceError as refusal:
         if "has been compacted" not in str(refusal):
             raise
 
@@ -141,7 +143,9 @@ def disarm(members: Sequence[Member], quota: int) -> None:
     """Disarm the alarm if there is enough free space."""
     full = still_full(members, quota)
     if full:
-        raise Refusal(f"the NOSPACE alarm remains active: {'; '.join(full)}. Delete keys and rerun the maintenance")
+        raise MaintenanceError(
+            f"the NOSPACE alarm remains active: {'; '.join(full)}. Delete keys and rerun the maintenance"
+        )
     ctl("alarm", "disarm")
     print("the NOSPACE alarm was disarmed")
 
@@ -155,16 +159,16 @@ def main() -> int:
             print("skipped: the leader runs the maintenance")
             return 0
         alarm = "NOSPACE" in ctl("alarm", "list")
-        members = look()
-        selected = order(members, alarm=alarm)
+        members = read_members()
+        selected = defragmentation_order(members, alarm=alarm)
         if alarm:  # compaction shrinks the database, and writes matter more than old revisions
             compact(own.revision)
         for member in selected:
             defragment(member)
             print(f"{member.endpoint}: defragmented, previous size {member.size} bytes with {member.used} in use")
         if alarm:
-            disarm(look(), quota)
-    except Refusal as error:
+            disarm(read_members(), quota)
+    except MaintenanceError as error:
         print(f"etcd maintenance failed: {error}", file=sys.stderr)
         return 1
     return 0

@@ -18,10 +18,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     UNAVAILABLE,
     Client,
     Member,
+    OutcomeUnknown,
     Refused,
     Status,
     Unreachable,
-    Unsure,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
@@ -40,14 +40,14 @@ ENVIRONMENT = Path("/var/lib/holdfast/etcd/first-start.env")
 
 
 @dataclass(frozen=True)
-class Wish:
+class Identity:
     """The member identity that this host should have."""
 
     name: str
     peer_url: str
 
 
-def standing(wish: Wish, *, has_data: bool, forming: bool, live: Sequence[Member] | None) -> str:
+def membership_state(wish: Identity, *, has_data: bool, forming: bool, live: Sequence[Member] | None) -> str:
     """Return the host's membership state: MEMBER, LEARNER, JOINABLE or UNFORMED.
 
     forming: the first start began but never completed. live: the cluster's member list, or None if no cluster with a
@@ -67,7 +67,7 @@ def standing(wish: Wish, *, has_data: bool, forming: bool, live: Sequence[Member
     return LEARNER if any(wish.peer_url in member.peer_urls and member.learner for member in live) else MEMBER
 
 
-def living(client: Client) -> list[Member] | None:
+def live_members(client: Client) -> list[Member] | None:
     """Return the members of the live cluster, or None if no member with a leader responds."""
     try:
         return client.members()
@@ -79,14 +79,14 @@ def living(client: Client) -> list[Member] | None:
         raise
 
 
-def check_formed(identity: Wish, live: Sequence[Member]) -> None:
+def check_bootstrapped(identity: Identity, live: Sequence[Member]) -> None:
     """Raise Failed unless the cluster that has started in the meantime lists this host as a member."""
     if not any(identity.peer_url in member.peer_urls for member in live):
         names = ", ".join(member.name or "(not started)" for member in live)
         raise Failed(f"{identity.name} cannot bootstrap a cluster: one now exists without it (members: {names}); rerun")
 
 
-def stale(identity: Wish, live: Sequence[Member], silent: Collection[str]) -> Member | None:
+def find_stale_member(identity: Identity, live: Sequence[Member], silent: Collection[str]) -> Member | None:
     """Return the started member with this host's name or address that remained when the host lost its data, or None.
 
     silent: IDs of unresponsive members. A responsive member of the same name is another host that was renamed.
@@ -99,12 +99,12 @@ def stale(identity: Wish, live: Sequence[Member], silent: Collection[str]) -> Me
     return None
 
 
-def entered(identity: Wish, live: Sequence[Member]) -> bool:
+def is_already_added(identity: Identity, live: Sequence[Member]) -> bool:
     """Return whether an interrupted run already added this host to the cluster without starting it."""
     return any(identity.peer_url in member.peer_urls and not member.name for member in live)
 
 
-def check_join(identity: Wish, live: Sequence[Member], silent: Collection[str]) -> None:
+def check_join(identity: Identity, live: Sequence[Member], silent: Collection[str]) -> None:
     """Raise Failed if the host should not join now. silent: IDs of unresponsive members.
 
     Joining a cluster with a dead member would raise the quorum from 2 of 3 to 3 of 4, with one member already down.
@@ -123,7 +123,7 @@ def check_join(identity: Wish, live: Sequence[Member], silent: Collection[str]) 
         raise Failed(f"{identity.name} cannot join: {', '.join(joining)} is joining, and members join one at a time")
 
 
-def named(name: str, peer_url: str | None, members: Sequence[Member]) -> Member | None:
+def find_member(name: str, peer_url: str | None, members: Sequence[Member]) -> Member | None:
     """Find a host's member by peer URL, regardless of the name it started with, or else by name."""
     by_url = [member for member in members if peer_url in member.peer_urls]
     return next(iter(by_url or [member for member in members if member.name == name]), None)
@@ -159,7 +159,7 @@ def successor(leader: str, members: Sequence[Member], answers: Mapping[str, Stat
     return max(candidates)[2]
 
 
-def initial_cluster(identity: Wish, members: Sequence[Member]) -> str:
+def initial_cluster(identity: Identity, members: Sequence[Member]) -> str:
     """Return ETCD_INITIAL_CLUSTER: `name=peer-url,...` for all members, with this host under its own name."""
     # Members are identified by address, but etcd would merge two entries with the same name.
     pairs = {
@@ -179,7 +179,7 @@ def environment(state: str, cluster: str, token: str) -> str:
     )
 
 
-def begin(unit: str, data: Path, content: str) -> None:
+def start_first_time(unit: str, data: Path, content: str) -> None:
     """Durably allow the first start with this environment, and start the unit.
 
     A server already running under this unit is stopped. The marker is stored with the data, so a member that loses its
@@ -194,7 +194,7 @@ def begin(unit: str, data: Path, content: str) -> None:
     run(["systemctl", "restart", "--no-block", "--", unit])
 
 
-def promote(client: Client, identity: Wish, seconds: float, pause: float = 0.5) -> None:
+def promote(client: Client, identity: Identity, seconds: float, pause: float = 0.5) -> None:
     """Wait until this learner has caught up, and promote it to a voter. Raises Failed after `seconds`."""
 
     def try_promote() -> str:
@@ -204,7 +204,7 @@ def promote(client: Client, identity: Wish, seconds: float, pause: float = 0.5) 
             return ""
         try:
             client.promote(own[0], members)
-        except Unsure as error:  # the next attempt shows the result
+        except OutcomeUnknown as error:  # the next attempt shows the result
             return str(error)
         except Refused as refusal:  # the learner lags, or the leader has not heard from it yet
             if refusal.code not in (DEADLINE_EXCEEDED, FAILED_PRECONDITION, UNAVAILABLE):
@@ -226,7 +226,7 @@ def leave(client: Client, name: str, peer_url: str | None, *, act: bool) -> tupl
     Raises Failed if the remaining members would have no healthy majority. Changes nothing if `act` is false.
     """
     members = client.members()
-    leaving = named(name, peer_url, members)
+    leaving = find_member(name, peer_url, members)
     if leaving is None:
         return False, ""
     answers = client.statuses(members)
@@ -236,7 +236,7 @@ def leave(client: Client, name: str, peer_url: str | None, *, act: bool) -> tupl
         target = successor(leaving.id, members, answers)
         new_leader = target.name
         if act and isinstance(answers[leaving.id], Status):
-            client.hand_over(leaving, target)
+            client.transfer_leadership(leaving, target)
     if act:
         client.remove(leaving.id)
     return True, new_leader

@@ -22,17 +22,17 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.tried import insist, room
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import check_free_space, require
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import ROOT, range_end
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
     INVALID_ARGUMENT,
     Client,
+    OutcomeUnknown,
     Refused,
-    Unsure,
-    end_lease,
-    text,
+    encode_field,
+    revoke_lease,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import begin
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import start_first_time
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
@@ -42,7 +42,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 MEMBER = "member"
 
 # Exceeds any revision that clients have seen since the snapshot, so the revision never decreases for them.
-BUMP = 1000000000
+REVISION_BUMP = 1000000000
 
 
 @dataclass(frozen=True)
@@ -74,14 +74,16 @@ def arguments(plan: Plan, snapshot: Path) -> list[str]:
         "--initial-cluster", ",".join(f"{name}={url}" for name, url in sorted(plan.members.items())),
         "--initial-advertise-peer-urls", plan.members[plan.name],
         "--initial-cluster-token", plan.token,
-        "--bump-revision", str(BUMP),
+        "--bump-revision", str(REVISION_BUMP),
         "--mark-compacted",
     ]  # fmt: skip
 
 
-def hindrances(plan: Plan, snapshot: Path) -> list[str]:
+def preflight_problems(plan: Plan, snapshot: Path) -> list[str]:
     """Return the reasons why the restored data would not fit or could not replace the current data."""
-    reasons = room(plan.data, 2 * snapshot.stat().st_size + 200 * 1024 * 1024)  # the database and the first WAL files
+    reasons = check_free_space(
+        plan.data, 2 * snapshot.stat().st_size + 200 * 1024 * 1024
+    )  # the database and the first WAL files
     if os.path.ismount(plan.data / MEMBER):
         reasons.append(f"{plan.data / MEMBER} is a mount point and cannot be moved: mount that disk at {plan.data}")
     return reasons
@@ -92,7 +94,7 @@ def prepare(plan: Plan, snapshot: Path, owner: str, *checks: Callable[[], Iterab
 
     checks: additional preflight checks, see `preflight.require`. If Failed is raised, nothing has changed.
     """
-    insist("the restore", lambda: hindrances(plan, snapshot), *checks)
+    require("the restore", lambda: preflight_problems(plan, snapshot), *checks)
     make_directory(plan.data, owner)
     with as_owner(plan.data):
         shutil.rmtree(plan.prepared, ignore_errors=True)
@@ -108,12 +110,12 @@ def exchange(plan: Plan) -> None:
     with as_owner(plan.data):
         if new.exists():
             if old.exists():
-                put_aside(old, plan.aside)
+                move_aside(old, plan.aside)
             new.rename(old)
             plan.prepared.rmdir()
 
 
-def put_aside(data: Path, place: Path) -> None:
+def move_aside(data: Path, place: Path) -> None:
     """Move a member's data into a sibling directory, which must not contain member data yet."""
     if (place / data.name).exists():
         raise Failed(f"both {place / data.name} and {data} exist: check their contents")
@@ -128,7 +130,7 @@ def swap(plan: Plan, unit: str, listen: str) -> None:
     """
     run(["systemctl", "stop", "--", unit])
     exchange(plan)
-    begin(unit, plan.data, f"ETCD_LISTEN_CLIENT_URLS={listen}\n")
+    start_first_time(unit, plan.data, f"ETCD_LISTEN_CLIENT_URLS={listen}\n")
 
 
 def obsolete(keys: Iterable[str], patterns: Iterable[str]) -> list[str]:
@@ -137,7 +139,7 @@ def obsolete(keys: Iterable[str], patterns: Iterable[str]) -> list[str]:
     return [key for key in keys if any(fnmatch.fnmatchcase(key, pattern) for pattern in globs)]
 
 
-def enter(clients: Sequence[Client]) -> Client:
+def first_authenticated(clients: Sequence[Client]) -> Client:
     """Return the first client that can log in: with the snapshot's password, or the current one if already set."""
     for client in clients:
         try:
@@ -150,7 +152,7 @@ def enter(clients: Sequence[Client]) -> Client:
     raise Failed("the restored cluster accepts neither the password from the backup nor the current password")
 
 
-def settle(client: Client, *, user: str, password: str, forget: Sequence[str]) -> dict[str, Any]:
+def clear_stale_state(client: Client, *, user: str, password: str, forget: Sequence[str]) -> dict[str, Any]:
     """Clear the snapshot's stale state, and return the number of revoked leases and the deleted keys.
 
     Revokes every lease with its keys (leader and presence keys), deletes the keys that match `forget`, and lets the
@@ -158,19 +160,19 @@ def settle(client: Client, *, user: str, password: str, forget: Sequence[str]) -
     """
     leases = client.post("lease/leases").get("leases", [])
     for lease in leases:
-        end_lease(client, lease["ID"])
+        revoke_lease(client, lease["ID"])
     deleted: list[str] = []
     for prefix in sorted({pattern.partition("*")[0] for pattern in forget}):
         response = client.post(
-            "kv/range", {"key": text(prefix), "range_end": text(range_end(prefix)), "keys_only": True}
+            "kv/range", {"key": encode_field(prefix), "range_end": encode_field(range_end(prefix)), "keys_only": True}
         )
         keys = [base64.b64decode(entry["key"]).decode(errors="replace") for entry in response.get("kvs", ())]
         deleted += obsolete(keys, [pattern for pattern in forget if pattern.partition("*")[0] == prefix])
     for key in sorted(set(deleted)):
-        client.post("kv/deleterange", {"key": text(key)})
+        client.post("kv/deleterange", {"key": encode_field(key)})
     if client.user and (client.user, client.password) != (user, password):
         if client.user != user and user not in client.post("auth/user/list").get("users", []):
-            with contextlib.suppress(Unsure):  # if the user was not created, the next request fails
+            with contextlib.suppress(OutcomeUnknown):  # if the user was not created, the next request fails
                 client.post("auth/user/add", {"name": user, "password": secrets.token_urlsafe(32)})
             client.post("auth/user/grant", {"user": user, "role": ROOT})
         client.post("auth/user/changepw", {"name": user, "password": password})
@@ -179,7 +181,7 @@ def settle(client: Client, *, user: str, password: str, forget: Sequence[str]) -
     return {"leases": len(leases), "forgotten": sorted(set(deleted))}
 
 
-def access(path: Path) -> dict[str, str]:
+def read_credentials(path: Path) -> dict[str, str]:
     """Read the user and password stored with the backup. Raises Failed."""
     try:
         credentials = json.loads(path.read_text(encoding="utf-8"))

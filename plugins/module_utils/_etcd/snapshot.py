@@ -23,12 +23,12 @@ SNAPSHOT = "snapshot.db"
 ACCESS = "access.json"
 
 
-def leads(status: Mapping[str, Any]) -> bool:
+def is_leader(status: Mapping[str, Any]) -> bool:
     """Return whether a member is the leader according to its own `etcdctl endpoint status`."""
     return bool(status.get("leader")) and status["leader"] == status["header"]["member_id"]
 
 
-def ask(*argv: str) -> Any:
+def run_command(*argv: str) -> Any:
     """Run a command and return its output, decoded if JSON was requested."""
     result = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600, check=False)
     if result.returncode:
@@ -44,12 +44,12 @@ def main() -> int:
     """
     *extra_files, last = sys.argv[1:]
     directory = Path(last)
-    status = ask("etcdctl", "endpoint", "status", "-w", "json")[0]["Status"]
-    if not leads(status):
+    status = run_command("etcdctl", "endpoint", "status", "-w", "json")[0]["Status"]
+    if not is_leader(status):
         return NOT_MY_TURN
     os.umask(0o077)
-    ask("etcdctl", "snapshot", "save", str(directory / SNAPSHOT))
-    snapshot_status = ask("etcdutl", "snapshot", "status", "-w", "json", str(directory / SNAPSHOT))
+    run_command("etcdctl", "snapshot", "save", str(directory / SNAPSHOT))
+    snapshot_status = run_command("etcdutl", "snapshot", "status", "-w", "json", str(directory / SNAPSHOT))
     for file in extra_files:
         shutil.copyfile(file, directory / Path(file).name)
     user, _, password = os.environ.get("ETCDCTL_USER", "").partition(":")

@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import connected
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import create_client
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Query the member's Raft state. Raises Failed."""
-    status = connected(guard["access"], [guard["members"][guard["name"]]]).status()
+    status = create_client(guard["access"], [guard["members"][guard["name"]]]).status()
     is_leader = status.leader == status.id
     return Report(
         serving=status.leader != "0",

@@ -11,7 +11,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.version im
 
 #: The minimum patch release for an upgrade to the next minor version. From older releases, etcd may start with members
 #: from an outdated membership (etcd #19557, #20793).
-SAFE: Mapping[tuple[int, int], int] = {(3, 5): 26}
+MIN_SAFE_PATCH: Mapping[tuple[int, int], int] = {(3, 5): 26}
 
 
 def refusal(before: str, after: str) -> str:
@@ -23,7 +23,7 @@ def refusal(before: str, after: str) -> str:
         return ""
     if new[0] != old[0] or new[1] != old[1] + 1:
         return f"etcd must be upgraded one minor version at a time, not from {before} to {after}"
-    min_patch = SAFE.get(old[:2], 0)
+    min_patch = MIN_SAFE_PATCH.get(old[:2], 0)
     if old[2] < min_patch:
         return f"etcd {before} cannot be safely upgraded to {after}: upgrade to {old[0]}.{old[1]}.{min_patch} first"
     return ""

@@ -15,12 +15,12 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest im
 
 #: Grafana's numeric folder permission levels.
 LEVELS = {"view": 1, "edit": 2}
-_ALL = "1000"
+_PAGE_SIZE = "1000"
 
 Teams = Mapping[str, Mapping[str, Any]]
 
 
-def judge(teams: Teams) -> None:
+def validate_teams(teams: Teams) -> None:
     """Raise ValueError, naming the key, if a team definition is invalid."""
     for name, team in teams.items():
         folders = team.get("folders", {}) if isinstance(team, Mapping) else None
@@ -40,7 +40,7 @@ def permissions(teams: Teams, title: str, ids: Mapping[str, int]) -> list[dict[s
     ]
 
 
-def agrees(there: Iterable[Mapping[str, Any]], wanted: Iterable[Mapping[str, int]]) -> bool:
+def permissions_match(there: Iterable[Mapping[str, Any]], wanted: Iterable[Mapping[str, int]]) -> bool:
     """Return whether a folder has exactly these permissions. Ignores administrators, who always have access."""
     actual = {
         (entry.get("teamId") or 0, entry.get("userId") or 0, entry.get("role") or "", entry["permission"])
@@ -80,15 +80,15 @@ def reconcile(client: Client, teams: Teams, *, check: bool) -> list[str]:
     for title in titles:
         desired = permissions(teams, title, ids)
         path = f"/api/folders/{folders.get(title)}/permissions"
-        if title not in folders or not agrees(client.request(url, path), desired):
+        if title not in folders or not permissions_match(client.request(url, path), desired):
             apply_step(f"set team permissions on folder {title}", "POST", path, {"items": desired})
     return steps
 
 
 def _teams(client: Client) -> tuple[str, dict[str, Any]]:
-    url, response = client.first(f"/api/teams/search?perpage={_ALL}")
+    url, response = client.first(f"/api/teams/search?perpage={_PAGE_SIZE}")
     return url, {team["name"]: team for team in response["teams"]}
 
 
 def _folders(client: Client, url: str) -> dict[str, str]:
-    return {folder["title"]: folder["uid"] for folder in client.request(url, f"/api/folders?limit={_ALL}")}
+    return {folder["title"]: folder["uid"] for folder in client.request(url, f"/api/folders?limit={_PAGE_SIZE}")}

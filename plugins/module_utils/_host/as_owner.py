@@ -17,7 +17,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 
-def first_stranger(place: Path) -> int:
+def first_non_root_owner(place: Path) -> int:
     """Return the UID that controls how a path resolves: the owner of its first component that root does not own.
 
     A missing component counts as owned by its parent's owner. Returns 0 if root owns every component.
@@ -39,7 +39,7 @@ def as_owner(place: Path) -> Iterator[None]:
     place: an existing path, usually the directory in which something is created, renamed or removed. Processes started
     in this context regain root privileges, so start them as the user. Files that are already open stay open.
     """
-    owner = 0 if os.geteuid() else first_stranger(place)
+    owner = 0 if os.geteuid() else first_non_root_owner(place)
     if not owner:
         yield
         return

@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 
 
 @dataclass(frozen=True)
@@ -24,7 +24,7 @@ class Check:
     says: str
 
 
-def judge_check(check: Check, done: Done | str) -> str:
+def evaluate_check(check: Check, done: CommandResult | str) -> str:
     """Return a check's failure message, or "" if it passed. `done` is an error string if the command could not run."""
     if isinstance(done, str):
         return f"{check.says}: {done}"
@@ -34,7 +34,7 @@ def judge_check(check: Check, done: Done | str) -> str:
     return f"{check.says} (`{' '.join(check.argv)}` exited with {done.status} and printed: {output or 'nothing'})"
 
 
-def judge_units(names: Sequence[str], states: str, failed: str, *, any_unit: bool = False) -> list[str]:
+def evaluate_units(names: Sequence[str], states: str, failed: str, *, any_unit: bool = False) -> list[str]:
     """Return the problems with systemd units.
 
     states: the output of `systemctl is-active NAMES`, one line per unit.
@@ -48,7 +48,7 @@ def judge_units(names: Sequence[str], states: str, failed: str, *, any_unit: boo
     return problems + [f"{name} has failed" for name in others if any_unit or name in scheduled]
 
 
-def judge_settings(wanted: Mapping[str, object], read: Callable[[str], str | None]) -> list[str]:
+def evaluate_settings(wanted: Mapping[str, object], read: Callable[[str], str | None]) -> list[str]:
     """Return the problems with kernel settings (sysctl keys and values).
 
     read returns the current value, or None if there is none. Values with several numbers are compared ignoring
@@ -62,7 +62,7 @@ def judge_settings(wanted: Mapping[str, object], read: Callable[[str], str | Non
     return problems
 
 
-def judge_certificate(path: str, done: Done, now: float) -> str:
+def evaluate_certificate(path: str, done: CommandResult, now: float) -> str:
     """Return a message if a certificate is past five sixths of its lifetime. Deployments renew it after four sixths.
 
     done: the result of `openssl x509 -noout -dates`. now: a Unix timestamp.
@@ -85,7 +85,7 @@ def read_setting(key: str) -> str | None:
         return None
 
 
-def attempt(check: Check) -> Done | str:
+def run_check(check: Check) -> CommandResult | str:
     """Run a check's command. Returns an error string if the command cannot be run."""
     try:
         return run(check.argv, timeout=30, check=False)

@@ -10,7 +10,7 @@ from contextlib import suppress
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 
-def last_words(unit: str, lines: int = 12, invocation: str = "") -> str:
+def last_log_lines(unit: str, lines: int = 12, invocation: str = "") -> str:
     """Return the last log lines of a unit, or of one invocation of it."""
     # journald reads process output asynchronously, so the lines of a process that just exited may still be missing.
     with suppress(Failed):

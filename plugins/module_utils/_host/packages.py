@@ -14,25 +14,27 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
 # invoke-rc.d runs this script before it starts a service; exit status 101 forbids the start
 # (https://people.debian.org/~hmh/invokerc.d-policyrc.d-specification.txt).
 POLICY = Path("/usr/sbin/policy-rc.d")
-OURS = b"#!/bin/sh\n# Holdfast installs packages: no service is started before it has its configuration.\nexit 101\n"
+DENY_POLICY = (
+    b"#!/bin/sh\n# Holdfast installs packages: no service is started before it has its configuration.\nexit 101\n"
+)
 #: Paths that reveal a package change or an interrupted installation. See `result_cache`.
-RESTS_ON = ("/var/lib/dpkg/status", "/var/lib/dpkg/updates/", str(POLICY), f"{POLICY}.kept-by-holdfast")
+CACHE_DEPENDENCIES = ("/var/lib/dpkg/status", "/var/lib/dpkg/updates/", str(POLICY), f"{POLICY}.kept-by-holdfast")
 #: The directories of apt's package lists and of its repository configuration.
 LISTS, SOURCES = Path("/var/lib/apt/lists"), Path("/etc/apt")
 # Seconds to wait for another package manager process. A new host starts its daily apt job immediately.
-PATIENCE = 120
+LOCK_TIMEOUT = 120
 APT = [
     "apt-get",
     "-q",
     "-y",
     "-o",
-    f"DPkg::Lock::Timeout={PATIENCE}",
+    f"DPkg::Lock::Timeout={LOCK_TIMEOUT}",
     "-o",
     "Dpkg::Options::=--force-confold",
     "-o",
@@ -65,14 +67,16 @@ def configured(output: str) -> list[str]:
     return sorted(set(re.findall(r"^Setting up ([^\s:]+)", output, re.MULTILINE)))
 
 
-def apt(*arguments: str, timeout: float = 600, check: bool = True, offline: bool = False, clock: Clock = REAL) -> Done:
+def apt(
+    *arguments: str, timeout: float = 600, check: bool = True, offline: bool = False, clock: Clock = REAL
+) -> CommandResult:
     """Run apt-get as `run` does, retrying while another process holds an apt lock.
 
     apt itself waits only for the dpkg lock, and fails immediately on the lists and archives locks.
     offline: keep maintainer scripts away from the running systemd. The caller reloads systemd afterward.
     """
     environment = {**QUIET, **OFFLINE} if offline else QUIET
-    deadline = clock.now() + PATIENCE
+    deadline = clock.now() + LOCK_TIMEOUT
     while True:
         result = run([*APT, *arguments], env=environment, timeout=timeout, check=False, proxies=True)
         if "Could not get lock" not in result.err or clock.now() >= deadline:
@@ -83,7 +87,7 @@ def apt(*arguments: str, timeout: float = 600, check: bool = True, offline: bool
     return result
 
 
-def insist(files: str, version: str, key: str) -> bool:
+def check_data_version(files: str, version: str, key: str) -> bool:
     """Check that existing data is compatible with `version`, and return whether the host has data for the service.
 
     Raises Failed if a file matching `files` contains a different version than the variable `key` requests. Also raises
@@ -156,17 +160,17 @@ def pin(pins: Mapping[str, str], *, check: bool) -> list[str]:
 
 
 @contextlib.contextmanager
-def services_stay_down() -> Iterator[None]:
+def prevent_service_starts() -> Iterator[None]:
     """Prevent packages from starting their services, which must be configured first.
 
     An existing policy-rc.d is moved aside and restored afterward, even if the installation fails.
     """
     allow_services()  # a killed run may have left our policy in place
     if os.path.lexists(POLICY):
-        POLICY.replace(_aside(POLICY))
+        POLICY.replace(_saved_path(POLICY))
     descriptor, temporary = tempfile.mkstemp(dir=POLICY.parent, prefix=".policy-rc.d-")
     with os.fdopen(descriptor, "wb") as file:
-        file.write(OURS)
+        file.write(DENY_POLICY)
     Path(temporary).chmod(0o755)
     Path(temporary).replace(POLICY)
     try:
@@ -175,22 +179,22 @@ def services_stay_down() -> Iterator[None]:
         allow_services()
 
 
-def _aside(path: Path) -> Path:
+def _saved_path(path: Path) -> Path:
     """Return the path where the host's original file is kept while ours replaces it."""
     return Path(f"{path}.kept-by-holdfast")
 
 
 def allow_services() -> None:
     """Remove our policy and restore the host's original one. Does nothing if our policy is not in place."""
-    is_our_policy = POLICY.is_file() and POLICY.read_bytes() == OURS
-    if os.path.lexists(_aside(POLICY)) and (is_our_policy or not os.path.lexists(POLICY)):
-        _aside(POLICY).replace(POLICY)
+    is_our_policy = POLICY.is_file() and POLICY.read_bytes() == DENY_POLICY
+    if os.path.lexists(_saved_path(POLICY)) and (is_our_policy or not os.path.lexists(POLICY)):
+        _saved_path(POLICY).replace(POLICY)
     elif is_our_policy:
         POLICY.unlink()
 
 
 @contextlib.contextmanager
-def in_place(files: Mapping[str, str]) -> Iterator[None]:
+def preinstall_files(files: Mapping[str, str]) -> Iterator[None]:
     """Write the files, given as {path: content}, that packages read during installation.
 
     An existing file is moved aside and restored afterward, so that the bundle that replaces it can save the original.
@@ -198,28 +202,28 @@ def in_place(files: Mapping[str, str]) -> Iterator[None]:
     for path, content in files.items():
         Path(path).parent.mkdir(parents=True, exist_ok=True)
         if os.path.lexists(path):
-            Path(path).replace(_aside(Path(path)))
+            Path(path).replace(_saved_path(Path(path)))
         Path(path).write_text(content, encoding="utf-8")
     try:
         yield
     finally:
-        put_back(files)
+        restore_originals(files)
 
 
-def put_back(paths: Iterable[str]) -> None:
+def restore_originals(paths: Iterable[str]) -> None:
     """Restore the original files that were moved aside, including those that a killed run left behind."""
     for path in map(Path, paths):
-        if os.path.lexists(_aside(path)):
-            _aside(path).replace(path)
+        if os.path.lexists(_saved_path(path)):
+            _saved_path(path).replace(path)
 
 
-def renew() -> None:
+def update_lists() -> None:
     """Update the package lists."""
     apt("update")
     os.utime(LISTS)  # apt does not update the mtime if no repository has changed
 
 
-def behind() -> bool:
+def lists_are_stale() -> bool:
     """Return whether the repository configuration changed after the package lists were last updated.
 
     Stale lists may still contain a name: the distribution may have an older version or an unrelated package.
@@ -240,15 +244,15 @@ def install(names: list[str], *, check: bool) -> list[str]:
         simulation = apt("--simulate", *arguments, check=False)
         # The simulation fails if the package lists are missing or stale. A real run would update them first.
         return sorted(names) if simulation.status else planned(simulation.out)
-    if behind():
-        renew()
-    with services_stay_down():
+    if lists_are_stale():
+        update_lists()
+    with prevent_service_starts():
         # Do not simulate first: that costs twice as much CPU as apt's share of the installation.
         attempts = [apt(*arguments, timeout=1800, check=False, offline=True)]
         if attempts[0].status:
             configure()
             # The lists may lack a name, or refer to files that the repository has since replaced.
-            renew()
+            update_lists()
             attempts.append(apt(*arguments, timeout=1800, check=False, offline=True))
     if Path("/run/systemd/system").is_dir():
         run(["systemctl", "daemon-reload"])
@@ -259,7 +263,7 @@ def install(names: list[str], *, check: bool) -> list[str]:
 
 def add_users(names: Sequence[str], *, check: bool) -> list[str]:
     """Create missing no-login system users and their groups. Returns the names that were, or would be, created."""
-    existing = {kind: {name for name in names if _known(kind, name)} for kind in ("passwd", "group")}
+    existing = {kind: {name for name in names if _account_exists(kind, name)} for kind in ("passwd", "group")}
     missing_users = [name for name in names if not (name in existing["passwd"] and name in existing["group"])]
     for name in [] if check else missing_users:
         if name not in existing["group"]:
@@ -272,7 +276,7 @@ def add_users(names: Sequence[str], *, check: bool) -> list[str]:
     return missing_users
 
 
-def _known(kind: str, name: str) -> bool:
+def _account_exists(kind: str, name: str) -> bool:
     return run(["getent", kind, name], check=False).status == 0
 
 

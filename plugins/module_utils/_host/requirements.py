@@ -18,7 +18,7 @@ _SYS_RESOURCE = 24  # CAP_SYS_RESOURCE (linux/capability.h)
 
 
 @dataclass(frozen=True)
-class Wanted:
+class Requirements:
     """The requirements of a service.
 
     kernel: the minimum version. memory: in MiB. modules: {kernel module: a path that exists when it is loaded}.
@@ -54,7 +54,7 @@ class Host:
     maps: float = math.inf
 
 
-def judge(wanted: Wanted, host: Host) -> list[str]:
+def find_unmet(wanted: Requirements, host: Host) -> list[str]:
     """Return a message for each unmet requirement, with the required value or the remedy."""
     problems = []
     if wanted.kernel and _version(host.kernel) < _version(wanted.kernel):
@@ -87,7 +87,7 @@ def judge(wanted: Wanted, host: Host) -> list[str]:
     return problems
 
 
-def read(wanted: Wanted) -> Host:
+def read(wanted: Requirements) -> Host:
     """Read the properties of this host."""
     (kib,) = re.findall(r"^MemTotal:\s+(\d+)", Path("/proc/meminfo").read_text(encoding="utf-8"), re.MULTILINE)
     return Host(
@@ -97,8 +97,8 @@ def read(wanted: Wanted) -> Host:
         controllers=_controllers(),
         lost=[name for name, marker in wanted.modules.items() if not Path(marker).exists() and not _loadable(name)],
         listening=frozenset(port for table in ("tcp", "tcp6") for port in _listening(Path("/proc/net") / table)),
-        files=_files(),
-        maps=_maps(),
+        files=_max_open_files(),
+        maps=_max_map_count(),
     )
 
 
@@ -115,7 +115,7 @@ def _controllers() -> frozenset[str]:
     return frozenset(row[0] for row in rows if row[3] == "1")
 
 
-def _files(first: Path = Path("/proc/1")) -> int:
+def _max_open_files(first: Path = Path("/proc/1")) -> int:
     """Return the open file limit for a service: the kernel's, or that of PID 1 if it is lower and cannot be raised."""
     maximum = int(Path("/proc/sys/fs/nr_open").read_text(encoding="ascii"))
     (capabilities,) = re.findall(r"^CapEff:\s+(\w+)", (first / "status").read_text(encoding="utf-8"), re.MULTILINE)
@@ -125,7 +125,7 @@ def _files(first: Path = Path("/proc/1")) -> int:
     return maximum if hard == "unlimited" else min(maximum, int(hard))
 
 
-def _maps(setting: Path = Path("/proc/sys/vm/max_map_count")) -> float:
+def _max_map_count(setting: Path = Path("/proc/sys/vm/max_map_count")) -> float:
     """Return the memory mapping limit per process, or infinity if it is writable. Packages raise it if they need to."""
     try:
         with setting.open("r+", encoding="ascii"):

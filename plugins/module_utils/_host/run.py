@@ -18,7 +18,7 @@ class Failed(Exception):
 
 
 @dataclass(frozen=True)
-class Done:
+class CommandResult:
     """The result of a command: its exit status, stdout and stderr."""
 
     status: int
@@ -36,7 +36,7 @@ def run(
     user: str | None = None,
     files: Collection[int] = (),
     proxies: bool = False,
-) -> Done:
+) -> CommandResult:
     """Run argv without a shell, in the C locale, and wait for it to exit.
 
     env is added to the environment; timeout is in seconds. Pass secrets in stdin or env, never in argv.
@@ -58,7 +58,7 @@ def run(
             timeout=timeout,
             check=False,
             pass_fds=files,
-            **_rights(user),
+            **_user_arguments(user),
         )
     except FileNotFoundError as error:
         raise Failed(f"{name}: the command is not installed on this host") from error
@@ -69,10 +69,10 @@ def run(
     if check and process.returncode:
         output = (process.stderr.strip() or process.stdout.strip())[-2000:]
         raise Failed(f"{name}: exit status {process.returncode}: {output}")
-    return Done(process.returncode, process.stdout, process.stderr)
+    return CommandResult(process.returncode, process.stdout, process.stderr)
 
 
-def _rights(user: str | None) -> dict[str, Any]:
+def _user_arguments(user: str | None) -> dict[str, Any]:
     """Return the `subprocess.run` arguments that run a command as another user."""
     if user is None:
         return {}

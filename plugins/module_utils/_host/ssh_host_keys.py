@@ -16,13 +16,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 HOME = Path("/etc/ssh/holdfast")
 SSHD = "/usr/sbin/sshd"
 #: The keys, the generations and the sshd configuration files. See `result_cache`.
-RESTS_ON = ("/etc/ssh/*", "/etc/ssh/*/*", "/etc/ssh/*/*/*")
+CACHE_DEPENDENCIES = ("/etc/ssh/*", "/etc/ssh/*/*", "/etc/ssh/*/*/*")
 
 # Maps the prefix of a public key to the ssh-keygen key type.
 TYPES = {"ssh-ed25519": "ed25519", "ssh-rsa": "rsa", "ecdsa-sha2-nistp256": "ecdsa"}
@@ -30,11 +30,11 @@ TYPES = {"ssh-ed25519": "ed25519", "ssh-rsa": "rsa", "ecdsa-sha2-nistp256": "ecd
 _ALGORITHMS = {"ssh-rsa": "rsa-sha2-512,rsa-sha2-256"}
 
 # The wildcard addresses in the output of sshd -T.
-_ALL = ("0.0.0.0", "[::]")  # noqa: S104 - only parsed, never bound
+_WILDCARDS = ("0.0.0.0", "[::]")  # noqa: S104 - only parsed, never bound
 
 
 @dataclass(frozen=True)
-class Wanted:
+class Generations:
     """The names of the current, next and previous generations. sshd presents the current one."""
 
     current: str
@@ -46,7 +46,9 @@ class Wanted:
         return [name for name in (self.current, self.next, self.previous) if name]
 
 
-def choose(listed: Sequence[str], made: Mapping[str, Sequence[str]], wanted: Wanted) -> dict[str, list[str]]:
+def select_key_files(
+    listed: Sequence[str], made: Mapping[str, Sequence[str]], wanted: Generations
+) -> dict[str, list[str]]:
     """Return the key files of each requested generation that has any, in the order in which sshd must list them.
 
     listed: the files in the current sshd configuration. made: the files of the generations that have a directory.
@@ -61,7 +63,7 @@ def choose(listed: Sequence[str], made: Mapping[str, Sequence[str]], wanted: Wan
     return {name: files for name, files in by_generation.items() if files}
 
 
-def unwanted(present: Collection[str], listed: Collection[str]) -> list[str]:
+def obsolete_keys(present: Collection[str], listed: Collection[str]) -> list[str]:
     """Return the private keys that exist but are no longer in the sshd configuration."""
     return sorted(set(present) - set(listed))
 
@@ -82,7 +84,7 @@ class HostKeys:
             settings.setdefault(keyword, []).append(value)
         return settings
 
-    def made(self) -> dict[str, list[str]]:
+    def generation_files(self) -> dict[str, list[str]]:
         """Return the key files of each generation that has a directory."""
         if not self.home.is_dir():
             return {}
@@ -105,7 +107,7 @@ class HostKeys:
     def remove(self, listed: Collection[str]) -> bool:
         """Remove the keys that are not in the sshd configuration. Returns whether any were removed."""
         key_files = [*Path("/etc/ssh").glob("ssh_host_*_key"), *self.home.glob("*/ssh_host_*_key")]
-        obsolete = unwanted([str(file) for file in key_files], listed)
+        obsolete = obsolete_keys([str(file) for file in key_files], listed)
         for file in obsolete:
             Path(file).unlink()
             Path(f"{file}.pub").unlink(missing_ok=True)
@@ -120,7 +122,7 @@ def public_key(file: str) -> str:
     return " ".join(run(["ssh-keygen", "-y", "-P", "", "-f", file]).out.split()[:2])
 
 
-def kind_of(key: str) -> str:
+def key_type(key: str) -> str:
     """Return the ssh-keygen type of a public key. Raises Failed if ssh-keygen would generate a different key type."""
     name = key.split(maxsplit=1)[0]
     if name not in TYPES:
@@ -128,31 +130,37 @@ def kind_of(key: str) -> str:
     return TYPES[name]
 
 
-def tried(files: Sequence[str], program: str = SSHD) -> list[str]:
+def verify_new_keys(files: Sequence[str], program: str = SSHD) -> list[str]:
     """Test each key with ssh against a temporary sshd, and return the errors that would prevent a login."""
     return [
-        f"{file}: {error}" for file in files if (error := shown(public_key(file), f"{program} -i -o HostKey={file}"))
+        f"{file}: {error}"
+        for file in files
+        if (error := verify_host_key(public_key(file), f"{program} -i -o HostKey={file}"))
     ]
 
 
-def served(files: Sequence[str], listen: Sequence[str], seconds: float = 15) -> list[str]:
+def verify_served_keys(files: Sequence[str], listen: Sequence[str], seconds: float = 15) -> list[str]:
     """Return an error for each key that the running sshd does not present. listen: its addresses, from sshd -T."""
-    address, port = place(listen)
+    address, port = local_endpoint(listen)
 
     def probe() -> list[str]:
-        return [f"{file}: {error}" for file in files if (error := shown(public_key(file), "", ["-p", port, address]))]
+        return [
+            f"{file}: {error}"
+            for file in files
+            if (error := verify_host_key(public_key(file), "", ["-p", port, address]))
+        ]
 
     return until(probe, seconds)
 
 
-def place(listen: Sequence[str]) -> tuple[str, str]:
+def local_endpoint(listen: Sequence[str]) -> tuple[str, str]:
     """Return the address and port of sshd for a local client. Prefer the IPv4 wildcard, as IPv6 may be unavailable."""
-    ipv4_wildcard = f"{_ALL[0]}:"
+    ipv4_wildcard = f"{_WILDCARDS[0]}:"
     address, _, port = next((entry for entry in listen if entry.startswith(ipv4_wildcard)), listen[0]).rpartition(":")
-    return dict(zip(_ALL, ("127.0.0.1", "::1"))).get(address, address.strip("[]")), port
+    return dict(zip(_WILDCARDS, ("127.0.0.1", "::1"))).get(address, address.strip("[]")), port
 
 
-def shown(key: str, proxy: str, target: Sequence[str] = ("sshd",)) -> str:
+def verify_host_key(key: str, proxy: str, target: Sequence[str] = ("sshd",)) -> str:
     """Return an error unless the server, behind a proxy command or at an address, proves that it has this key."""
     kind = key.split(maxsplit=1)[0]
     with tempfile.NamedTemporaryFile("w", prefix="holdfast-", encoding="utf-8") as known_hosts:
@@ -172,17 +180,17 @@ def shown(key: str, proxy: str, target: Sequence[str] = ("sshd",)) -> str:
         if proxy:
             options["ProxyCommand"] = proxy
         argv = ["ssh", "-F", "none", *(part for item in options.items() for part in ("-o", "=".join(item)))]
-        return judge(run([*argv, "-l", "nobody", *target, "true"], check=False, timeout=30))
+        return handshake_error(run([*argv, "-l", "nobody", *target, "true"], check=False, timeout=30))
 
 
-def judge(done: Done) -> str:
+def handshake_error(done: CommandResult) -> str:
     """Return the ssh error, or "" for "Permission denied", which ssh reports only after it verified the host key."""
     if "Permission denied (" in done.err:
         return ""
     return " ".join(done.err.split())[-200:] or f"ssh exited with {done.status}"
 
 
-def ensure(state: str, wanted: Wanted, *, check: bool, keys: HostKeys | None = None) -> dict[str, Any]:
+def ensure(state: str, wanted: Generations, *, check: bool, keys: HostKeys | None = None) -> dict[str, Any]:
     """Apply a state of the module and return its result. Raises Failed.
 
     In check mode, keys that would be generated have no files yet.
@@ -190,20 +198,20 @@ def ensure(state: str, wanted: Wanted, *, check: bool, keys: HostKeys | None = N
     keys = keys or HostKeys()
     settings, changed, problems = keys.settings(), False, []
     listed = [file for file in settings.get("hostkey", []) if Path(file).exists()]
-    by_generation = choose(listed, keys.made(), wanted)
+    by_generation = select_key_files(listed, keys.generation_files(), wanted)
     if state == "present" and wanted.next and wanted.next not in by_generation:
         changed = True
         if not check:
-            keys.make(wanted.next, [kind_of(public_key(file)) for file in by_generation.get(wanted.current, [])])
-            by_generation = choose(listed, keys.made(), wanted)
+            keys.make(wanted.next, [key_type(public_key(file)) for file in by_generation.get(wanted.current, [])])
+            by_generation = select_key_files(listed, keys.generation_files(), wanted)
     elif state == "tried" and not (check and wanted.next not in by_generation):
         problems = (
-            tried(by_generation.get(wanted.next, []), keys.program)
+            verify_new_keys(by_generation.get(wanted.next, []), keys.program)
             if wanted.next in by_generation
             else ["there is no new key"]
         )
     elif state in ("served", "trimmed") and not check:
-        problems = served(by_generation.get(wanted.current, []), settings["listenaddress"])
+        problems = verify_served_keys(by_generation.get(wanted.current, []), settings["listenaddress"])
     if problems:
         raise Failed("; ".join(problems))
     if state == "trimmed" and not check:

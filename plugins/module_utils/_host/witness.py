@@ -24,7 +24,7 @@ def read(root: Path = ROOT) -> dict[str, list[list[object]]]:
     return {path.name: heads(path.read_text(encoding="ascii", errors="replace")) for path in paths}
 
 
-def keep(chain: str, sequence: int, own: str, root: Path = ROOT) -> bool:
+def record_head(chain: str, sequence: int, own: str, root: Path = ROOT) -> bool:
     """Append a head, and return whether it is new on this host. Heads are never removed. Raises OSError."""
     root.mkdir(mode=0o700, parents=True, exist_ok=True)
     path = root / chain

@@ -14,24 +14,24 @@ from urllib.parse import urlsplit
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.diff import mask
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    AbsentError,
     Client,
     FailedError,
-    LostError,
+    ResponseLostError,
+    UnreachableError,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.loaded import former
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.stored import KINDS, Plan, Step, marks, plan
+from ansible_collections.holdfast.platform.plugins.module_utils._kong.dbless import is_stale_worker_error
+from ansible_collections.holdfast.platform.plugins.module_utils._kong.planner import KINDS, Plan, Step, plan, tag_steps
 
 #: Request timeout in seconds. The database may be busy with another request, or failing over.
 TIMEOUT = 30
 #: Seconds until a change has propagated to all members. Each member polls the database once per second, and then
 #: rebuilds its router.
-HEARD = 3
+PROPAGATION_DELAY = 3
 
 
-class Steady(Client):
+class KeepAliveClient(Client):
     """A client that reuses its connection. All requests that it sends are idempotent."""
 
     _connection: http.client.HTTPSConnection | None = None
@@ -43,7 +43,7 @@ class Steady(Client):
         previous = self._connection
         try:
             return self._send(url, path, method, body, timeout)
-        except LostError:
+        except ResponseLostError:
             if previous is None:
                 raise
         return self._send(url, path, method, body, timeout)  # Kong limits the number of requests per connection
@@ -61,7 +61,7 @@ class Steady(Client):
         except ssl.SSLError as error:
             raise FailedError(f"{url}: TLS: {error}") from error
         except OSError as error:
-            raise AbsentError(f"{url}: {error}") from error
+            raise UnreachableError(f"{url}: {error}") from error
         try:
             self._connection.request(method, path, data, headers)
             response = self._connection.getresponse()
@@ -69,28 +69,30 @@ class Steady(Client):
         except (OSError, http.client.HTTPException) as error:
             self._connection.close()
             self._connection = None
-            raise LostError(f"{url}: {error or 'timed out'}") from error
+            raise ResponseLostError(f"{url}: {error or 'timed out'}") from error
         if response.status >= http.HTTPStatus.BAD_REQUEST:
             reason = self.explain(response.status, text.decode(errors="replace").strip(), method)
             raise FailedError(f"{url}: {reason}", response.status)
         return json.loads(text or b"null")
 
 
-def held(client: Client, kinds: Iterable[str] = tuple(KINDS)) -> dict[str, list[dict[str, Any]]]:
+def fetch_entities(client: Client, kinds: Iterable[str] = tuple(KINDS)) -> dict[str, list[dict[str, Any]]]:
     """Fetch the entities of the specified kinds, grouped by kind. Raises AbsentError or FailedError."""
     entities: dict[str, list[dict[str, Any]]] = {}
     for kind in KINDS:
         if kind == "targets" and kind in kinds:
-            upstreams = entities.get("upstreams") or _all(client, "/upstreams")
+            upstreams = entities.get("upstreams") or _fetch_all_pages(client, "/upstreams")
             entities[kind] = [
-                target for upstream in upstreams for target in _all(client, f"/upstreams/{upstream['id']}/targets")
+                target
+                for upstream in upstreams
+                for target in _fetch_all_pages(client, f"/upstreams/{upstream['id']}/targets")
             ]
         elif kind in kinds:
-            entities[kind] = _all(client, f"/{KINDS[kind].path}")
+            entities[kind] = _fetch_all_pages(client, f"/{KINDS[kind].path}")
     return entities
 
 
-def _all(client: Client, path: str) -> list[dict[str, Any]]:
+def _fetch_all_pages(client: Client, path: str) -> list[dict[str, Any]]:
     """Fetch all pages of a list. The result is empty if Kong does not have the plugin that provides the kind."""
     entities: list[dict[str, Any]] = []
     next_page = f"{path}?size=1000"
@@ -106,11 +108,11 @@ def _all(client: Client, path: str) -> list[dict[str, Any]]:
     return entities
 
 
-def take(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
+def execute_steps(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
     """Execute the steps. Raises AbsentError, or FailedError with the name of the entity."""
     for step in steps:
         if step.wait:
-            clock.sleep(HEARD)
+            clock.sleep(PROPAGATION_DELAY)
         try:
             client.request(client.urls[0], step.path, method=step.method, body=step.body)
         except FailedError as error:
@@ -119,7 +121,7 @@ def take(client: Client, steps: Iterable[Step], clock: Clock = REAL) -> None:
             raise FailedError(f"{step.name}: {error}", error.status) from error
 
 
-def bring(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> Plan:
+def sync(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> Plan:
     """Sync Kong to a declarative configuration, and return the plan that was applied.
 
     seconds: how long the database may be unavailable. Raises Failed, with any credentials in Kong's error masked.
@@ -127,17 +129,17 @@ def bring(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> P
     deadline, document, first_plan = clock.now() + seconds, json.loads(text), None
     while True:
         try:
-            current_plan = plan(document, held(client))
+            current_plan = plan(document, fetch_entities(client))
             first_plan = first_plan or current_plan
-            take(client, current_plan.steps, clock)
+            execute_steps(client, current_plan.steps, clock)
             written = {step.kind for step in current_plan.steps if step.body is not None}
-            take(client, marks(current_plan, held(client, written)) if written else ())
-        except (AbsentError, FailedError) as error:
+            execute_steps(client, tag_steps(current_plan, fetch_entities(client, written)) if written else ())
+        except (UnreachableError, FailedError) as error:
             rejected = isinstance(error, FailedError) and error.status < http.HTTPStatus.INTERNAL_SERVER_ERROR
-            if (rejected and not former(error)) or clock.now() >= deadline:
+            if (rejected and not is_stale_worker_error(error)) or clock.now() >= deadline:
                 raise Failed(mask(str(error), [text])) from None
             clock.sleep(1)
         else:
             if first_plan.steps:
-                clock.sleep(HEARD)
+                clock.sleep(PROPAGATION_DELAY)
             return first_plan

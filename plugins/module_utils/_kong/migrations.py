@@ -13,14 +13,14 @@ import json
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
 #: Seconds for which a killed migration still holds the lock, and Kong's messages while the lock is held.
-LOCKED = 60
+LOCK_TTL = 60
 BUSY = ("another node is performing database changes", "timeout")
 
-Ask = Callable[[str], Done]
+CommandRunner = Callable[[str], CommandResult]
 
 
 @dataclass(frozen=True)
@@ -32,7 +32,7 @@ class Schema:
     pending: bool = False
 
 
-def read(text: str) -> Schema:
+def parse_status(text: str) -> Schema:
     """Parse the output of `kong migrations status`: a JSON object after any log lines. Raises Failed."""
     for line in reversed(text.splitlines()):
         if line.startswith("{"):
@@ -45,7 +45,7 @@ def read(text: str) -> Schema:
     raise Failed(f"kong migrations status: no JSON object in the output {text[-500:]!r}")
 
 
-def step(schema: Schema, *, finish: bool) -> str:
+def next_command(schema: Schema, *, finish: bool) -> str:
     """Return the next command, or an empty string if there is none. finish: all members run this version."""
     if schema.empty:
         return "bootstrap"
@@ -54,14 +54,14 @@ def step(schema: Schema, *, finish: bool) -> str:
     return "finish" if schema.pending and finish else ""
 
 
-def bring(ask: Ask, *, finish: bool, seconds: float, clock: Clock = REAL) -> tuple[list[str], Schema]:
+def migrate(ask: CommandRunner, *, finish: bool, seconds: float, clock: Clock = REAL) -> tuple[list[str], Schema]:
     """Run the required migration commands, and return them with the resulting schema status.
 
     ask: runs a `kong migrations` command. A killed migration is resumed; its lock expires after a minute.
     Raises Failed.
     """
     deadline, executed = clock.now() + seconds, list[str]()
-    while command := step(schema := read(ask("status").out), finish=finish):
+    while command := next_command(schema := parse_status(ask("status").out), finish=finish):
         try:
             output = ask(command).out
         except Failed as error:

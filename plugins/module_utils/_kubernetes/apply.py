@@ -11,19 +11,19 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import TypeVar
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import withheld
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, held
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, dependents
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import MANAGER, Extent, Key, Object
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Refused, Resource
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import MANAGER, Key, Object, Scope
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client, Resource
 
 Result = TypeVar("Result")
 
 #: Concurrent requests. An API server handles 400 reads and 200 writes at once before it throttles clients
 #: (kube-apiserver, --max-requests-inflight and --max-mutating-requests-inflight).
-_AT_ONCE = 8
+_CONCURRENCY = 8
 
 
 @dataclass
@@ -58,7 +58,7 @@ class _Change:
     def needed(self) -> bool:
         if self.before is None or self.after is None:
             return True
-        return applyset.comparable(self.before) != applyset.comparable(self.after)
+        return applyset.without_server_fields(self.before) != applyset.without_server_fields(self.after)
 
 
 class Apply:
@@ -67,58 +67,60 @@ class Apply:
     def __init__(self, client: Client, name: str, namespace: str) -> None:
         """Store the client and the set's name without making a request."""
         self.client, self.name, self.namespace = client, name, namespace
-        self.part_of = applyset.identity(name, namespace)
+        self.part_of = applyset.applyset_id(name, namespace)
 
     def run(self, given: Sequence[object], *, check: bool, give_up: Collection[str] = ()) -> Outcome:
         """Apply the set after validating it with a server-side dry run. Raises Failed.
 
         give_up: namespaces and CRDs that may be deleted with the unmanaged objects in them, see `confirmation_name`.
         """
-        manifests = [applyset.labelled(obj, self.part_of) for obj in applyset.parse(given)]
+        manifests = [applyset.with_member_label(obj, self.part_of) for obj in applyset.parse(given)]
         declared = [applyset.key(obj) for obj in manifests]
-        self._judge_kinds(manifests)
-        extent, recorded = applyset.extent(declared), self._known()
-        members = self._members(extent.kinds | recorded.kinds)
-        changes = self._tried(manifests, members)
-        undeclared = applyset.left_over(members, declared, recorded)
-        lost, kept = self._lost(undeclared, give_up)
-        to_prune = [obj for obj in undeclared if not held.stays(applyset.key(obj), kept)]
-        outcome = _outcome(changes, to_prune, lost, kept.values())
+        self._validate_kinds(manifests)
+        extent, recorded = applyset.scope_of(declared), self._read_parent()
+        members = self._list_members(extent.kinds | recorded.kinds)
+        changes = self._dry_run(manifests, members)
+        undeclared = applyset.find_prunable(members, declared, recorded)
+        lost, kept = self._assess_data_loss(undeclared, give_up)
+        to_prune = [obj for obj in undeclared if not dependents.is_kept(applyset.key(obj), kept)]
+        outcome = _build_outcome(changes, to_prune, lost, kept.values())
         retained = [applyset.key(obj) for obj in undeclared if obj not in to_prune]
-        extent = applyset.extent([*declared, *retained])
+        extent = applyset.scope_of([*declared, *retained])
         if not check and (outcome.changed or recorded.members != extent.members):
-            self._write_parent(applyset.extent([*declared, *map(applyset.key, undeclared)]))
-            self._carry_out(changes)
+            self._write_parent(applyset.scope_of([*declared, *map(applyset.key, undeclared)]))
+            self._apply_changes(changes)
             self._prune(to_prune)
             self._write_parent(extent)
         return outcome
 
-    def _lost(self, left_over: Sequence[Object], give_up: Collection[str]) -> tuple[list[Key], dict[Key, str]]:
+    def _assess_data_loss(
+        self, left_over: Sequence[Object], give_up: Collection[str]
+    ) -> tuple[list[Key], dict[Key, str]]:
         """Return the unmanaged objects that pruning deletes, and the objects kept until that loss is confirmed."""
-        containers = [obj for obj in left_over if held.name(obj)]
-        served, unavailable = kube.kinds(self.client) if containers else ([], [])
+        containers = [obj for obj in left_over if dependents.confirmation_name(obj)]
+        served, unavailable = kube.discover_kinds(self.client) if containers else ([], [])
         managed, lost, kept = set(map(applyset.key, left_over)), [], {}
         for live in containers:
-            unmanaged = held.others(held.contents(self.client, live, served), managed)
-            loss = held.loss(live, unmanaged, unavailable)
-            if reasons := withheld([loss] if loss else [], give_up):
+            unmanaged = dependents.unmanaged_objects(dependents.contents(self.client, live, served), managed)
+            loss = dependents.describe_loss(live, unmanaged, unavailable)
+            if reasons := unconfirmed([loss] if loss else [], give_up):
                 kept[applyset.key(live)] = reasons[0]
             else:
                 lost += unmanaged
         return lost, kept
 
-    def _known(self) -> Extent:
+    def _read_parent(self) -> Scope:
         parent = self.client.get(self._parent_path())
-        return applyset.known_extent(parent) if parent else Extent()
+        return applyset.parse_parent(parent) if parent else Scope()
 
     def _parent_path(self) -> str:
         return f"/api/v1/namespaces/{self.namespace}/configmaps/{self.name}"
 
-    def _write_parent(self, scope: Extent) -> None:
+    def _write_parent(self, scope: Scope) -> None:
         manifest = applyset.parent(self.name, self.namespace, scope)
         self.client.request("PATCH", self._parent_path(), manifest, kube.APPLY, fieldManager=MANAGER, force="true")
 
-    def _judge_kinds(self, manifests: Sequence[Object]) -> None:
+    def _validate_kinds(self, manifests: Sequence[Object]) -> None:
         """Check that each kind is served or defined by the set, and that `metadata.namespace` matches its scope."""
         defined = {
             (manifest["spec"]["group"], manifest["spec"]["names"]["kind"])
@@ -141,11 +143,11 @@ class Apply:
         if problems:
             raise Failed("; ".join(problems))
 
-    def _members(self, kinds: Iterable[str]) -> dict[Key, Object]:
+    def _list_members(self, kinds: Iterable[str]) -> dict[Key, Object]:
         """Return the live objects that have the set's label, using one list request per kind."""
         members = {}
         for group_kind in sorted(kinds):
-            resource = self._preferred(group_kind)
+            resource = self._preferred_resource(group_kind)
             if resource is None:  # its CRD was deleted, and its objects with it
                 continue
             selector = f"{applyset.PART_OF}={self.part_of}"
@@ -154,7 +156,7 @@ class Apply:
                 members[applyset.key(live)] = live
         return members
 
-    def _preferred(self, group_kind: str) -> Resource | None:
+    def _preferred_resource(self, group_kind: str) -> Resource | None:
         """Return the API resource for a kind, in the cluster's preferred version."""
         kind, _, group = group_kind.partition(".")
         if not group:
@@ -168,7 +170,7 @@ class Apply:
                 return resource
         return None
 
-    def _tried(self, manifests: Sequence[Object], members: Mapping[Key, Object]) -> list[_Change]:
+    def _dry_run(self, manifests: Sequence[Object], members: Mapping[Key, Object]) -> list[_Change]:
         """Dry-run each manifest. Raises Failed listing every object that the API rejects or another set owns."""
         namespaces = {applyset.key(obj) for obj in manifests if obj["kind"] == "Namespace"}
         problems: list[str] = []
@@ -180,14 +182,16 @@ class Apply:
             path = resource.path(key.namespace, key.name)
             # Compare in the declared API version: other versions may represent the same object differently.
             live = (
-                self.client.get(path) if key not in members or _other_version(members[key], manifest) else members[key]
+                self.client.get(path)
+                if key not in members or _version_differs(members[key], manifest)
+                else members[key]
             )
-            if live and applyset.owned_by_another(live, self.part_of):
+            if live and applyset.is_in_another_set(live, self.part_of):
                 problems.append(f"{key}: belongs to another ApplySet, {live['metadata']['labels'][applyset.PART_OF]}")
                 return None
             try:
                 after = self._apply(path, manifest, dry_run=True)
-            except Refused as error:
+            except ApiError as error:
                 namespace_key = Key("", "Namespace", "", key.namespace)
                 if error.status == http.client.NOT_FOUND and key.namespace and namespace_key in namespaces:
                     return _Change(manifest, resource, None, None)
@@ -195,7 +199,7 @@ class Apply:
                 return None
             return _Change(manifest, resource, live, after)
 
-        changes = _all(attempt, manifests)
+        changes = _map_concurrently(attempt, manifests)
         if problems:
             raise Failed("nothing was changed: " + "; ".join(sorted(problems)))
         return [change for change in changes if change]
@@ -206,7 +210,7 @@ class Apply:
             query["dryRun"] = "All"
         return self.client.request("PATCH", path, manifest, kube.APPLY, **query)
 
-    def _carry_out(self, changes: Sequence[_Change]) -> None:
+    def _apply_changes(self, changes: Sequence[_Change]) -> None:
         needed = {applyset.key(change.manifest): change for change in changes if change.needed}
 
         def apply_one(manifest: Object) -> str:
@@ -223,8 +227,8 @@ class Apply:
         for wave in applyset.waves([change.manifest for change in needed.values()]):
             if wave[0]["kind"] in applyset.SPREAD:
                 # Pods are scheduled on ready nodes and never rebalanced, so applying too early puts them on one node.
-                until(lambda: applyset.hesitant(self.client.items("/api/v1/nodes")), 60, pause=1)
-            if problems := sorted(filter(None, _all(apply_one, wave))):
+                until(lambda: applyset.nodes_reporting_not_ready(self.client.items("/api/v1/nodes")), 60, pause=1)
+            if problems := sorted(filter(None, _map_concurrently(apply_one, wave))):
                 raise Failed("; ".join(problems))
             definitions = [obj for obj in wave if obj["kind"] == "CustomResourceDefinition"]
             if reasons := self.wait(definitions, 60):
@@ -242,51 +246,51 @@ class Apply:
                     resource.path(key.namespace, key.name),
                     {**options, "preconditions": {"uid": live["metadata"]["uid"]}},
                 )
-            except Refused as error:
+            except ApiError as error:
                 if error.status not in (http.client.NOT_FOUND, http.client.CONFLICT):  # already deleted or recreated
                     raise Failed(f"{key}: cannot be deleted: {error}") from error
 
     def wait(self, manifests: Sequence[object], seconds: float) -> list[str]:
         """Wait until objects are ready. On timeout, return one reason for each object that is not."""
-        pending = [manifest for manifest in applyset.parse(manifests) if applyset.can_wait(manifest)]
+        pending = [manifest for manifest in applyset.parse(manifests) if applyset.has_readiness_check(manifest)]
 
         def poll() -> list[str]:
-            reasons = _all(self._waiting, pending)
+            reasons = _map_concurrently(self._unready_reason, pending)
             return [reason for reason in reasons if reason]
 
         return until(poll, seconds, pause=1) if pending else []
 
-    def _waiting(self, manifest: Object) -> str:
+    def _unready_reason(self, manifest: Object) -> str:
         key, resource = applyset.key(manifest), self.client.resource(manifest["apiVersion"], manifest["kind"])
         live = self.client.get(resource.path(key.namespace, key.name)) if resource else None
         if live is None:
             return f"{key}: not found"
-        reason = applyset.waiting(live)
+        reason = applyset.unready_reason(live)
         if reason and key.kind == "DaemonSet":
-            reason = applyset.waiting(live, applyset.down(self.client.items("/api/v1/nodes")))
+            reason = applyset.unready_reason(live, applyset.count_unready_nodes(self.client.items("/api/v1/nodes")))
         if not reason:
             return ""
         labels = ((live.get("spec") or {}).get("selector") or {}).get("matchLabels") if key.namespace else None
         pod_details = ""
         if labels:
             selector = ",".join(f"{name}={value}" for name, value in labels.items())
-            pod_details = applyset.pods_say(
+            pod_details = applyset.pod_problems(
                 self.client.items(f"/api/v1/namespaces/{key.namespace}/pods", labelSelector=selector)
             )
         return f"{key}: {reason}" + (f" ({pod_details})" if pod_details else "")
 
 
-def _all(function: Callable[[Object], Result], objects: Iterable[Object]) -> list[Result]:
+def _map_concurrently(function: Callable[[Object], Result], objects: Iterable[Object]) -> list[Result]:
     """Call a function on each object concurrently and return the results."""
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
+    with ThreadPoolExecutor(_CONCURRENCY) as pool:
         return list(pool.map(function, objects))
 
 
-def _other_version(live: Mapping[str, object], manifest: Mapping[str, object]) -> bool:
+def _version_differs(live: Mapping[str, object], manifest: Mapping[str, object]) -> bool:
     return live["apiVersion"] != manifest["apiVersion"]
 
 
-def _outcome(
+def _build_outcome(
     changes: Iterable[_Change], to_prune: Iterable[Object], lost: Iterable[Key], kept: Iterable[str]
 ) -> Outcome:
     outcome = Outcome(kept=list(kept))
@@ -294,10 +298,10 @@ def _outcome(
         if change.needed:
             key = str(applyset.key(change.manifest))
             (outcome.configured if change.before else outcome.created).append(key)
-            outcome.diff.append((key, *applyset.difference(change.before, change.after or change.manifest)))
+            outcome.diff.append((key, *applyset.diff_sides(change.before, change.after or change.manifest)))
     for live in to_prune:
         key = str(applyset.key(live))
         outcome.pruned.append(key)
-        outcome.diff.append((key, *applyset.difference(live, None)))
+        outcome.diff.append((key, *applyset.diff_sides(live, None)))
     outcome.pruned += map(str, lost)
     return outcome

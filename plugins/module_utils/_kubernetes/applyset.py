@@ -33,7 +33,7 @@ _NAMESPACES = "applyset.kubernetes.io/additional-namespaces"
 #: Key in the parent's data that lists the members, one per line. Data can hold 1 MiB, annotations only 256 KiB.
 _MEMBERS = "members"
 #: Metadata that the server sets, unrelated to the declared manifest.
-_SERVERS = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp", "selfLink")
+_SERVER_FIELDS = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp", "selfLink")
 #: Apply order: namespaces and CRDs; everything else; workloads that spread across nodes, which may need a pod network
 #: applied earlier; and last the admission configuration, which could reject other objects.
 _FIRST, SPREAD, _LAST = (
@@ -66,7 +66,7 @@ class Key:
         return f"{self.full_kind} {self.namespace}/{self.name}" if self.namespace else f"{self.full_kind} {self.name}"
 
     @classmethod
-    def read(cls, text: str) -> Key:
+    def parse(cls, text: str) -> Key:
         """Parse the string form of a key."""
         full, _, location = text.partition(" ")
         kind, _, group = full.partition(".")
@@ -86,9 +86,9 @@ def parse(documents: Sequence[Any]) -> list[Object]:
     manifests: list[Object] = []
     problems: list[str] = []
     seen: set[Key] = set()
-    for index, manifest in enumerate(_flat(documents)):
+    for index, manifest in enumerate(_flatten(documents)):
         where = f"objects[{index}]"
-        problem = _problem(manifest)
+        problem = _validation_error(manifest)
         if problem:
             problems.append(f"{where}{problem}")
             continue
@@ -102,7 +102,7 @@ def parse(documents: Sequence[Any]) -> list[Object]:
     return manifests
 
 
-def _flat(documents: Iterable[Any]) -> Iterable[Any]:
+def _flatten(documents: Iterable[Any]) -> Iterable[Any]:
     for document in documents:
         if isinstance(document, Mapping) and str(document.get("kind", "")).endswith("List") and "items" in document:
             yield from document["items"] or []
@@ -110,7 +110,7 @@ def _flat(documents: Iterable[Any]) -> Iterable[Any]:
             yield document
 
 
-def _problem(manifest: Any) -> str:
+def _validation_error(manifest: Any) -> str:
     if not isinstance(manifest, Mapping):
         return (
             f": is {type(manifest).__name__}; a Kubernetes object must be a mapping with apiVersion, kind and metadata"
@@ -140,13 +140,13 @@ def waves(manifests: Sequence[Object]) -> list[list[Object]]:
     return [wave for wave in (first, rest, spread, last) if wave]
 
 
-def identity(name: str, namespace: str, kind: str = "ConfigMap") -> str:
+def applyset_id(name: str, namespace: str, kind: str = "ConfigMap") -> str:
     """Return the ID of the ApplySet with this parent, which must be in the core API group."""
     digest = hashlib.sha256(f"{name}.{namespace}.{kind}.".encode()).digest()
     return f"applyset-{base64.urlsafe_b64encode(digest).decode().rstrip('=')}-v1"
 
 
-def labelled(manifest: Object, part_of: str) -> Object:
+def with_member_label(manifest: Object, part_of: str) -> Object:
     """Return the manifest with the set's membership label."""
     metadata = manifest["metadata"]
     labels = {**(metadata.get("labels") or {}), PART_OF: part_of}
@@ -154,7 +154,7 @@ def labelled(manifest: Object, part_of: str) -> Object:
 
 
 @dataclass(frozen=True)
-class Extent:
+class Scope:
     """The scope of a set: its kinds (such as `Deployment.apps`), its namespaces and its members.
 
     members is None if the parent does not list them, as with parents written by Holdfast 0.1.
@@ -165,20 +165,20 @@ class Extent:
     members: frozenset[Key] | None = frozenset()
 
 
-def extent(keys: Iterable[Key]) -> Extent:
+def scope_of(keys: Iterable[Key]) -> Scope:
     """Return the scope that covers these objects."""
     members = list(keys)
     kinds = frozenset(member.full_kind for member in members)
-    return Extent(kinds, frozenset(member.namespace for member in members if member.namespace), frozenset(members))
+    return Scope(kinds, frozenset(member.namespace for member in members if member.namespace), frozenset(members))
 
 
-def parent(name: str, namespace: str, scope: Extent) -> Object:
+def parent(name: str, namespace: str, scope: Scope) -> Object:
     """Return the manifest of the set's parent object."""
     annotations = {_TOOLING: "holdfast/v1", _KINDS: ",".join(sorted(scope.kinds))}
     others = sorted(scope.namespaces - {namespace})
     if others:
         annotations[_NAMESPACES] = ",".join(others)
-    metadata = {"name": name, "namespace": namespace, "labels": {_ID: identity(name, namespace)}}
+    metadata = {"name": name, "namespace": namespace, "labels": {_ID: applyset_id(name, namespace)}}
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -187,7 +187,7 @@ def parent(name: str, namespace: str, scope: Extent) -> Object:
     }
 
 
-def known_extent(configmap: Mapping[str, Any]) -> Extent:
+def parse_parent(configmap: Mapping[str, Any]) -> Scope:
     """Return the scope recorded in a parent object. Raises Failed if it is not a parent or another tool owns it."""
     metadata = configmap["metadata"]
     annotations, where = metadata.get("annotations") or {}, f"ConfigMap {metadata['namespace']}/{metadata['name']}"
@@ -199,27 +199,27 @@ def known_extent(configmap: Mapping[str, Any]) -> Extent:
         frozenset(filter(None, annotations.get(name, "").split(","))) for name in (_KINDS, _NAMESPACES)
     )
     member_list = (configmap.get("data") or {}).get(_MEMBERS)
-    members = None if member_list is None else frozenset(map(Key.read, member_list.splitlines()))
-    return Extent(kinds, namespaces | {metadata["namespace"]}, members)
+    members = None if member_list is None else frozenset(map(Key.parse, member_list.splitlines()))
+    return Scope(kinds, namespaces | {metadata["namespace"]}, members)
 
 
-def owned_by_another(live: Mapping[str, Any], part_of: str) -> bool:
+def is_in_another_set(live: Mapping[str, Any], part_of: str) -> bool:
     """Return whether a live object is a member of another set."""
     label = (live["metadata"].get("labels") or {}).get(PART_OF)
     return label is not None and label != part_of
 
 
-def comparable(obj: Mapping[str, Any]) -> Object:
+def without_server_fields(obj: Mapping[str, Any]) -> Object:
     """Return a copy of an object without its status and server-set metadata."""
     stripped = copy.deepcopy({name: value for name, value in obj.items() if name != "status"})
-    for name in _SERVERS:
+    for name in _SERVER_FIELDS:
         stripped["metadata"].pop(name, None)
     return stripped
 
 
-def difference(before: Object | None, after: Object | None) -> tuple[Object, Object]:
+def diff_sides(before: Object | None, after: Object | None) -> tuple[Object, Object]:
     """Return both sides of a diff, empty where the object does not exist. Secret values are masked."""
-    sides = tuple(comparable(side) if side else {} for side in (before, after))
+    sides = tuple(without_server_fields(side) if side else {} for side in (before, after))
     if "Secret" in [side.get("kind") for side in sides]:
         for part in ("data", "stringData"):
             values = [side.get(part) or {} for side in sides]
@@ -232,7 +232,7 @@ def difference(before: Object | None, after: Object | None) -> tuple[Object, Obj
     return sides[0], sides[1]
 
 
-def told(key: str, before: Object, after: Object) -> dict[str, str]:
+def ansible_diff(key: str, before: Object, after: Object) -> dict[str, str]:
     """Format both sides as an Ansible diff. An empty side means that the object does not exist."""
     sides = {
         name: json.dumps(side, indent=2, sort_keys=True) + "\n" if side else ""
@@ -241,7 +241,7 @@ def told(key: str, before: Object, after: Object) -> dict[str, str]:
     return {"before_header": key, "after_header": key, **sides}
 
 
-def declared_before(live: Mapping[str, Any], recorded: Extent) -> bool:
+def was_declared(live: Mapping[str, Any], recorded: Scope) -> bool:
     """Return whether a live object with the set's label was really declared in the set.
 
     The label alone is not proof: controllers propagate it and users copy it. So an object with an owner is excluded,
@@ -260,7 +260,7 @@ def declared_before(live: Mapping[str, Any], recorded: Extent) -> bool:
     return applied and (not object_key.namespace or object_key.namespace in recorded.namespaces)
 
 
-def left_over(members: Mapping[Key, Object], declared: Iterable[Key], recorded: Extent) -> list[Object]:
+def find_prunable(members: Mapping[Key, Object], declared: Iterable[Key], recorded: Scope) -> list[Object]:
     """Return the objects that are no longer declared and not already terminating.
 
     Namespaces come last: deleting one deletes its contents, which should be pruned individually first.
@@ -269,21 +269,19 @@ def left_over(members: Mapping[Key, Object], declared: Iterable[Key], recorded: 
     candidates = [
         live
         for object_key, live in members.items()
-        if object_key not in protected
-        and "deletionTimestamp" not in live["metadata"]
-        and declared_before(live, recorded)
+        if object_key not in protected and "deletionTimestamp" not in live["metadata"] and was_declared(live, recorded)
     ]
     return sorted(candidates, key=lambda live: (live["kind"] in _FIRST, str(key(live))))
 
 
-def waiting(live: Mapping[str, Any], away: int = 0) -> str:
+def unready_reason(live: Mapping[str, Any], away: int = 0) -> str:
     """Return why an object is not ready; empty if it is, or if its kind has no readiness check.
 
     The rules follow `kubectl rollout status`, or the status conditions for kinds that have them.
     away: the number of nodes that are down; their DaemonSet pods are not waited for.
     """
     kind = key(live).full_kind
-    check = _JUDGES.get(kind)
+    check = _READINESS_CHECKS.get(kind)
     if check is None:
         return ""
     status = live.get("status") or {}
@@ -294,12 +292,12 @@ def waiting(live: Mapping[str, Any], away: int = 0) -> str:
     return check(live.get("spec") or {}, status)
 
 
-def down(nodes: Iterable[Mapping[str, Any]]) -> int:
+def count_unready_nodes(nodes: Iterable[Mapping[str, Any]]) -> int:
     """Count the nodes that are not ready."""
-    return sum(1 for node in nodes if client.unready(node))
+    return sum(1 for node in nodes if client.not_ready_reason(node))
 
 
-def hesitant(nodes: Iterable[Mapping[str, Any]]) -> list[str]:
+def nodes_reporting_not_ready(nodes: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return the nodes whose kubelet reports Ready=False. Nodes that are down are Unknown, and are excluded."""
     not_ready = {"type": "Ready", "status": "False"}.items()
     return [
@@ -341,7 +339,7 @@ def _stateful_set(spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
 
 
 def _job(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
-    if failed := _condition(status, "Failed"):
+    if failed := _true_condition(status, "Failed"):
         return failed
     return (
         ""
@@ -351,14 +349,14 @@ def _job(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
 
 
 def _established(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
-    return _missing(status, "Established")
+    return _unmet_condition(status, "Established")
 
 
 def _available(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
-    return _missing(status, "Available")
+    return _unmet_condition(status, "Available")
 
 
-def _missing(status: Mapping[str, Any], kind: str) -> str:
+def _unmet_condition(status: Mapping[str, Any], kind: str) -> str:
     for condition in _conditions(status):
         if condition["type"] == kind:
             return (
@@ -369,7 +367,7 @@ def _missing(status: Mapping[str, Any], kind: str) -> str:
     return f"not {kind} yet"
 
 
-def _condition(status: Mapping[str, Any], kind: str) -> str:
+def _true_condition(status: Mapping[str, Any], kind: str) -> str:
     matches = [
         condition for condition in _conditions(status) if condition["type"] == kind and condition["status"] == "True"
     ]
@@ -380,13 +378,13 @@ def _conditions(status: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     return status.get("conditions") or []
 
 
-def can_wait(manifest: Mapping[str, Any]) -> bool:
+def has_readiness_check(manifest: Mapping[str, Any]) -> bool:
     """Return whether there is a readiness check for the manifest's kind."""
-    return key(manifest).full_kind in _JUDGES
+    return key(manifest).full_kind in _READINESS_CHECKS
 
 
 _ROLLED_OUT = ("Deployment.apps", "DaemonSet.apps", "StatefulSet.apps")
-_JUDGES = {
+_READINESS_CHECKS = {
     "Deployment.apps": _deployment,
     "DaemonSet.apps": _daemon_set,
     "StatefulSet.apps": _stateful_set,
@@ -396,7 +394,7 @@ _JUDGES = {
 }
 
 
-def pods_say(pods: Iterable[Mapping[str, Any]]) -> str:
+def pod_problems(pods: Iterable[Mapping[str, Any]]) -> str:
     """Return why pods cannot run, as reported by the scheduler or kubelet; empty if nothing blocks them."""
     problems = {}
     for pod in pods:

@@ -26,7 +26,7 @@ from typing import Any
 
 Object = dict[str, Any]
 #: Sends an API request (method, path, body). Returns the response, or None on a conflicting concurrent write.
-Ask = Callable[[str, str, Any], "Object | None"]
+Requester = Callable[[str, str, Any], "Object | None"]
 
 SIGNER = "kubernetes.io/kubelet-serving"
 PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
@@ -38,18 +38,18 @@ _USAGES = ({"digital signature", "server auth"}, {"digital signature", "key enci
 
 # DER tags (ITU-T X.690, 8) and object identifiers (RFC 2985, RFC 5280), as encoded in a CSR.
 _INTEGER, _OCTETS, _OID, _SEQUENCE, _SET, _ATTRIBUTES = 0x02, 0x04, 0x06, 0x30, 0x31, 0xA0
-_TEXTS = (0x0C, 0x13)  # UTF8String, PrintableString
+_STRING_TAGS = (0x0C, 0x13)  # UTF8String, PrintableString
 _DNS, _ADDRESS = 0x82, 0x87
 _COMMON_NAME, _ORGANIZATION = b"\x55\x04\x03", b"\x55\x04\x0a"
 _EXTENSIONS = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x0e"
 _ALTERNATIVE_NAMES = b"\x55\x1d\x11"
 
 
-class Refusal(Exception):
+class ApprovalError(Exception):
     """A command failed or a CSR cannot be parsed; the message has the reason."""
 
 
-def judge(request: Mapping[str, Any], nodes: Mapping[str, Iterable[str]]) -> str:
+def rejection_reason(request: Mapping[str, Any], nodes: Mapping[str, Iterable[str]]) -> str:
     """Return why a serving certificate CSR must not be approved; empty if it is valid.
 
     request: a CertificateSigningRequest object; nodes: the declared names and addresses of each node.
@@ -66,25 +66,25 @@ def judge(request: Mapping[str, Any], nodes: Mapping[str, Iterable[str]]) -> str
     if set(spec.get("usages", ())) not in _USAGES:
         return (
             f"it requests the usages {', '.join(spec.get('usages', ())) or '(none)'}; "
-            f"a serving certificate has {_told(_USAGES[1])}"
+            f"a serving certificate has {_join_sorted(_USAGES[1])}"
         )
     try:
         subject, names = parse(spec.get("request", ""))
-    except Refusal as error:
+    except ApprovalError as error:
         return str(error)
     if sorted(subject) != sorted([(_COMMON_NAME, user), (_ORGANIZATION, _GROUP)]):
-        return f"its subject is {_told(text for _, text in subject)}, not {_told([_GROUP, user])}"
-    undeclared = sorted(set(names) - {spelled(entry) for entry in nodes[name]})
+        return f"its subject is {_join_sorted(text for _, text in subject)}, not {_join_sorted([_GROUP, user])}"
+    undeclared = sorted(set(names) - {normalize_name(entry) for entry in nodes[name]})
     if undeclared:
         return f"it contains {', '.join(undeclared)}, which the inventory does not list for {name}"
     return "" if names else "it contains no DNS name or IP address"
 
 
-def _told(words: Iterable[str]) -> str:
+def _join_sorted(words: Iterable[str]) -> str:
     return ", ".join(sorted(words)) or "(none)"
 
 
-def spelled(name: str) -> str:
+def normalize_name(name: str) -> str:
     """Return an IP address in canonical form, and a host name unchanged."""
     try:
         return str(ipaddress.ip_address(name))
@@ -107,33 +107,33 @@ def parse(encoded: str) -> tuple[list[tuple[bytes, str]], list[str]]:
     except (binascii.Error, UnicodeDecodeError):
         der = b""
     if not der:
-        raise Refusal("it contains no certificate request")
+        raise ApprovalError("it contains no certificate request")
     try:
         return _parse(der)
     except (IndexError, ValueError) as error:
-        raise Refusal(f"it is not a valid kubelet certificate request ({error or 'it is truncated'})") from None
+        raise ApprovalError(f"it is not a valid kubelet certificate request ({error or 'it is truncated'})") from None
 
 
 def _parse(der: bytes) -> tuple[list[tuple[bytes, str]], list[str]]:
-    info, _algorithm, _signature = _parts(_only(der, _SEQUENCE))
-    version, (kind, subject), _key, *attributes = _parts(_expect(info, _SEQUENCE))
+    info, _algorithm, _signature = _elements(_single_element(der, _SEQUENCE))
+    version, (kind, subject), _key, *attributes = _elements(_expect(info, _SEQUENCE))
     if version != (_INTEGER, b"\0") or kind != _SEQUENCE or len(attributes) > 1:
         raise ValueError("unexpected structure")
-    subject_pairs = [_pair(_only(_expect(element, _SET), _SEQUENCE)) for element in _parts(subject)]
+    subject_pairs = [_pair(_single_element(_expect(element, _SET), _SEQUENCE)) for element in _elements(subject)]
     names: list[str] = []
-    for element in _parts(_expect(attributes[0], _ATTRIBUTES)) if attributes else ():
-        (_, oid), values = _parts(_expect(element, _SEQUENCE))
+    for element in _elements(_expect(attributes[0], _ATTRIBUTES)) if attributes else ():
+        (_, oid), values = _elements(_expect(element, _SEQUENCE))
         if oid != _EXTENSIONS or names:
             raise ValueError("unknown attribute")
-        for extension in _parts(_only(_expect(values, _SET), _SEQUENCE)):
-            (_, oid), *_critical, value = _parts(_expect(extension, _SEQUENCE))
+        for extension in _elements(_single_element(_expect(values, _SET), _SEQUENCE)):
+            (_, oid), *_critical, value = _elements(_expect(extension, _SEQUENCE))
             if oid != _ALTERNATIVE_NAMES or names:
                 raise ValueError("unknown extension")
-            names += [_name(*element) for element in _parts(_only(_expect(value, _OCTETS), _SEQUENCE))]
+            names += [_name(*element) for element in _elements(_single_element(_expect(value, _OCTETS), _SEQUENCE))]
     return subject_pairs, names
 
 
-def _parts(data: bytes) -> Iterator[tuple[int, bytes]]:
+def _elements(data: bytes) -> Iterator[tuple[int, bytes]]:
     """Yield the tag and content of consecutive DER elements. Raises ValueError or IndexError for invalid DER."""
     offset = 0
     while offset < len(data):
@@ -149,9 +149,9 @@ def _parts(data: bytes) -> Iterator[tuple[int, bytes]]:
         offset += length
 
 
-def _only(data: bytes, tag: int) -> bytes:
+def _single_element(data: bytes, tag: int) -> bytes:
     """Return the content of the only element, which must have this tag."""
-    (part,) = _parts(data)
+    (part,) = _elements(data)
     return _expect(part, tag)
 
 
@@ -162,8 +162,8 @@ def _expect(part: tuple[int, bytes], tag: int) -> bytes:
 
 
 def _pair(data: bytes) -> tuple[bytes, str]:
-    (kind, oid), (text, value) = _parts(data)
-    if kind != _OID or text not in _TEXTS:
+    (kind, oid), (text, value) = _elements(data)
+    if kind != _OID or text not in _STRING_TAGS:
         raise ValueError("unexpected subject encoding")
     return oid, value.decode("utf-8")
 
@@ -176,29 +176,31 @@ def _name(tag: int, value: bytes) -> str:
     raise ValueError("an alternative name is neither a DNS name nor an IP address")
 
 
-def open_ones(ask: Ask) -> list[Object]:
+def pending_requests(ask: Requester) -> list[Object]:
     """Return the kubelet serving CSRs that are still pending."""
     response = ask("GET", f"{PATH}?fieldSelector=spec.signerName%3D{SIGNER.replace('/', '%2F')}", None) or {}
     return [request for request in response.get("items", ()) if not (request.get("status") or {}).get("conditions")]
 
 
-def approve(ask: Ask, nodes: Mapping[str, Iterable[str]], *, check: bool = False) -> tuple[list[str], dict[str, str]]:
+def approve(
+    ask: Requester, nodes: Mapping[str, Iterable[str]], *, check: bool = False
+) -> tuple[list[str], dict[str, str]]:
     """Approve valid CSRs. Return the approved nodes, sorted, and the reason for each CSR left pending.
 
     Nothing is written in check mode. Exceptions from `ask` propagate.
     """
     approved, pending = set(), {}
-    for request in open_ones(ask):
+    for request in pending_requests(ask):
         name = request["metadata"]["name"]
-        reason = judge(request, nodes)
+        reason = rejection_reason(request, nodes)
         if reason:
             pending[name] = reason
-        elif check or ask("PUT", f"{PATH}/{name}/approval", approval(request)) is not None:
+        elif check or ask("PUT", f"{PATH}/{name}/approval", with_approval(request)) is not None:
             approved.add(request["spec"]["username"][len(_USER) :])
     return sorted(approved), pending
 
 
-def approval(request: Mapping[str, Any]) -> Object:
+def with_approval(request: Mapping[str, Any]) -> Object:
     """Return the CSR with an Approved condition. Its UID and version ensure that the validated CSR is approved."""
     condition = {
         "type": "Approved",
@@ -210,7 +212,7 @@ def approval(request: Mapping[str, Any]) -> Object:
     return {**csr, "status": {**(request.get("status") or {}), "conditions": [condition]}}
 
 
-def kubectl(kubeconfig: str) -> Ask:
+def kubectl_requester(kubeconfig: str) -> Requester:
     """Return a function that sends API requests through kubectl and raises ApprovalError on failure."""
 
     def send(method: str, path: str, body: Any) -> Object | None:
@@ -221,7 +223,7 @@ def kubectl(kubeconfig: str) -> Ask:
         if result.returncode:
             if "(Conflict)" in result.stderr or "(NotFound)" in result.stderr:
                 return None
-            raise Refusal(f"{' '.join(argv)}: {result.stderr.strip()[-500:]}")
+            raise ApprovalError(f"{' '.join(argv)}: {result.stderr.strip()[-500:]}")
         response: Object = json.loads(result.stdout)
         return response
 
@@ -232,8 +234,8 @@ def main() -> int:
     """Run one approval pass. Arguments: a JSON file of nodes, {name: [names and addresses]}, and a kubeconfig."""
     try:
         nodes = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
-        approved, pending = approve(kubectl(sys.argv[2]), nodes)
-    except (OSError, ValueError, Refusal) as error:
+        approved, pending = approve(kubectl_requester(sys.argv[2]), nodes)
+    except (OSError, ValueError, ApprovalError) as error:
         print(f"no certificate was approved: {error}", file=sys.stderr)
         return 1
     for node in approved:

@@ -29,7 +29,7 @@ APPLY = "application/apply-patch+yaml"
 MERGE = "application/merge-patch+json"
 
 #: Seconds to keep retrying a server that is overloaded or starting.
-PATIENCE = 30.0
+RETRY_TIMEOUT = 30.0
 _BUSY = (429, 503)
 
 
@@ -37,11 +37,11 @@ _BUSY = (429, 503)
 ARGUMENTS: dict[str, Any] = {"kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"}}
 
 
-class Unreachable(Failed):
+class UnreachableError(Failed):
     """No API server responds."""
 
 
-class Refused(Failed):
+class ApiError(Failed):
     """The API server rejected a request. status: the HTTP status; reason: the API's reason, such as NotFound."""
 
     def __init__(self, text: str, status: int, reason: str = "") -> None:
@@ -93,9 +93,9 @@ def parse_kubeconfig(document: Mapping[str, Any], where: str) -> Access:
         cluster, user = document["clusters"][0]["cluster"], document["users"][0]["user"]
         access = Access(
             cluster["server"],
-            _text(cluster["certificate-authority-data"]),
-            _text(user.get("client-certificate-data", "")),
-            _text(user.get("client-key-data", "")),
+            _decode_base64(cluster["certificate-authority-data"]),
+            _decode_base64(user.get("client-certificate-data", "")),
+            _decode_base64(user.get("client-key-data", "")),
             user.get("token", ""),
         )
     except (LookupError, TypeError) as error:
@@ -105,7 +105,7 @@ def parse_kubeconfig(document: Mapping[str, Any], where: str) -> Access:
     return access
 
 
-def _text(data: str) -> str:
+def _decode_base64(data: str) -> str:
     return base64.b64decode(data).decode()
 
 
@@ -125,13 +125,13 @@ class Client:
         access: Access,
         timeout: float = 30,
         sleep: Callable[[float], None] = time.sleep,
-        patience: float = PATIENCE,
+        patience: float = RETRY_TIMEOUT,
     ) -> None:
         """Set up the client without connecting. timeout: seconds per response; patience: seconds to keep retrying."""
         self.access, self.timeout, self._sleep, self.patience = access, timeout, sleep, patience
         url = urllib.parse.urlsplit(access.server)
         self._host, self._port = url.hostname or "", url.port or 443
-        self._context = context(access)
+        self._context = tls_context(access)
         self._local = threading.local()
         self._lock = threading.Lock()
         self._served: dict[str, dict[str, Resource]] = {}
@@ -146,7 +146,7 @@ class Client:
     def _discover(self, api_version: str) -> dict[str, Resource]:
         try:
             listed = self.request("GET", _root(api_version))["resources"]
-        except Refused as error:
+        except ApiError as error:
             if error.status == http.client.NOT_FOUND:
                 return {}
             raise
@@ -160,7 +160,7 @@ class Client:
         """Return an object, or None if it does not exist."""
         try:
             return self.request("GET", path)
-        except Refused as error:
+        except ApiError as error:
             if error.status == http.client.NOT_FOUND:
                 return None
             raise
@@ -184,14 +184,14 @@ class Client:
         Raises UnreachableError and ApiError.
         """
         url = f"{path}?{urllib.parse.urlencode(query)}" if query else path
-        response: Object = json.loads(self._ask(method, url, body, content_type) or b"{}")
+        response: Object = json.loads(self._send_with_retry(method, url, body, content_type) or b"{}")
         return response
 
     def text(self, path: str) -> str:
         """Return a plain-text response, such as metrics."""
-        return self._ask("GET", path, None, JSON).decode()
+        return self._send_with_retry("GET", path, None, JSON).decode()
 
-    def _ask(self, method: str, url: str, body: object | None, content_type: str) -> bytes:
+    def _send_with_retry(self, method: str, url: str, body: object | None, content_type: str) -> bytes:
         data = None if body is None else json.dumps(body).encode()
         deadline, pause, ready = time.monotonic() + self.patience, 0.2, False
 
@@ -200,12 +200,12 @@ class Client:
 
         while True:
             try:
-                return self._answer(method, url, data, content_type)
-            except Refused as api_error:
+                return self._send(method, url, data, content_type)
+            except ApiError as api_error:
                 if api_error.status == http.client.FORBIDDEN and not ready:
-                    ready = self._ready()
+                    ready = self._is_ready()
                     if timed_out() and not ready:
-                        raise Unreachable(
+                        raise UnreachableError(
                             f"{self.access.server}: the API server is starting and not ready"
                         ) from api_error
                 elif api_error.status not in _BUSY or timed_out():
@@ -214,20 +214,20 @@ class Client:
                 self._local.connection = None
                 # A server that exits during the handshake raises a different SSLError than an untrusted one.
                 if isinstance(error, ssl.SSLCertVerificationError) or timed_out():
-                    raise Unreachable(f"{self.access.server}: {error or 'no response'}") from error
+                    raise UnreachableError(f"{self.access.server}: {error or 'no response'}") from error
             self._sleep(pause)
             pause = min(2 * pause, 3.0)
 
-    def _ready(self) -> bool:
+    def _is_ready(self) -> bool:
         """Return whether the server is ready. It denies requests during startup, but /readyz needs no permissions."""
         try:
-            self._answer("GET", "/readyz", None, JSON)
-        except (Refused, OSError, http.client.HTTPException):
+            self._send("GET", "/readyz", None, JSON)
+        except (ApiError, OSError, http.client.HTTPException):
             self._local.connection = None
             return False
         return True
 
-    def _answer(self, method: str, url: str, data: bytes | None, content_type: str) -> bytes:
+    def _send(self, method: str, url: str, data: bytes | None, content_type: str) -> bytes:
         connection: http.client.HTTPSConnection | None = getattr(self._local, "connection", None)
         if connection is None:
             connection = http.client.HTTPSConnection(
@@ -241,27 +241,27 @@ class Client:
         response = connection.getresponse()
         text = response.read()
         if response.status >= http.client.BAD_REQUEST:
-            raise _refusal(response.status, text)
+            raise _api_error(response.status, text)
         return text
 
 
 #: Suffix of metrics API groups (including custom.metrics.k8s.io), which store nothing.
-_MEASURED = "metrics.k8s.io"
+_METRICS_GROUP = "metrics.k8s.io"
 
 
-def kinds(client: Client) -> tuple[list[Resource], list[str]]:
+def discover_kinds(client: Client) -> tuple[list[Resource], list[str]]:
     """Return every listable kind once, and the API versions whose discovery failed because their server is down."""
     resources: dict[tuple[str, str], Resource] = {}
     unavailable, versions = [], ["v1"]
     for group in (client.get("/apis") or {}).get("groups", ()):
-        if not group["name"].endswith(_MEASURED):
+        if not group["name"].endswith(_METRICS_GROUP):
             preferred = group["preferredVersion"]["groupVersion"]
             # Some kinds exist only in non-preferred versions.
             versions += [preferred, *(entry["groupVersion"] for entry in group["versions"])]
     for version in dict.fromkeys(versions):
         try:
             listed = (client.get(_root(version)) or {}).get("resources", ())
-        except Refused:
+        except ApiError:
             unavailable.append(version)
             continue
         for entry in listed:
@@ -271,7 +271,7 @@ def kinds(client: Client) -> tuple[list[Resource], list[str]]:
     return list(resources.values()), unavailable
 
 
-def unready(obj: Mapping[str, Any]) -> str:
+def not_ready_reason(obj: Mapping[str, Any]) -> str:
     """Return why a node or pod is not ready, from its Ready condition; empty if it is ready."""
     conditions = (obj.get("status") or {}).get("conditions") or ()
     ready: Mapping[str, Any] = next((condition for condition in conditions if condition["type"] == "Ready"), {})
@@ -280,22 +280,22 @@ def unready(obj: Mapping[str, Any]) -> str:
     return str(ready.get("message") or ready.get("reason") or "no reason reported")
 
 
-def moment(text: str) -> float:
+def parse_timestamp(text: str) -> float:
     """Convert an API timestamp, which has one-second resolution, to Unix time."""
     return datetime.strptime(text, "%Y-%m-%dT%H:%M:%SZ").replace(tzinfo=timezone.utc).timestamp()
 
 
-def _refusal(status: int, text: bytes) -> Refused:
+def _api_error(status: int, text: bytes) -> ApiError:
     """Build an error from a Status object (kubernetes.io, API conventions, "Response Status Kind") or raw text."""
     try:
         body = json.loads(text)
         message, reason = str(body["message"]), str(body.get("reason", ""))
     except (ValueError, LookupError, TypeError):
         message, reason = text.decode(errors="replace").strip()[:500] or f"HTTP {status}", ""
-    return Refused(message, status, reason)
+    return ApiError(message, status, reason)
 
 
-def context(access: Access) -> ssl.SSLContext:
+def tls_context(access: Access) -> ssl.SSLContext:
     """Return a TLS context that verifies the server. Raises Failed for an invalid certificate or key."""
     try:
         context = ssl.create_default_context(cadata=access.ca)

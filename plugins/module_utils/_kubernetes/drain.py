@@ -14,19 +14,24 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import MERGE, Client, Object, unready
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
+    MERGE,
+    Client,
+    Object,
+    not_ready_reason,
+)
 
 #: Annotation that marks a node as cordoned by Holdfast; its value is the reason.
-MARK = "platform.holdfast/drained"
+DRAINED_ANNOTATION = "platform.holdfast/drained"
 _MIRROR = "kubernetes.io/config.mirror"
 
 
-def ours(node: Mapping[str, Any]) -> bool:
+def is_drained_by_holdfast(node: Mapping[str, Any]) -> bool:
     """Return whether Holdfast drained a node and has not uncordoned it since."""
-    return MARK in (node["metadata"].get("annotations") or {})
+    return DRAINED_ANNOTATION in (node["metadata"].get("annotations") or {})
 
 
-def leaves(pod: Mapping[str, Any]) -> bool:
+def must_evict(pod: Mapping[str, Any]) -> bool:
     """Return whether a drain must evict a pod. DaemonSet pods, static pods and finished pods stay.
 
     This covers DaemonSets of any API group, whose pods would be recreated immediately.
@@ -58,7 +63,7 @@ def _selects(selector: Mapping[str, Any], labels: Mapping[str, str]) -> bool:
     return True
 
 
-def explain(pods: Iterable[Mapping[str, Any]], budgets: Iterable[Mapping[str, Any]]) -> list[str]:
+def eviction_blockers(pods: Iterable[Mapping[str, Any]], budgets: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return one reason for each pod that remains on the node."""
     all_budgets, reasons = list(budgets), []
     for pod in pods:
@@ -113,7 +118,7 @@ class Node:
     def pods(self) -> list[Object]:
         """Return the pods that a drain must evict."""
         listed = self.client.items("/api/v1/pods", fieldSelector=f"spec.nodeName={self.name}")
-        return [pod for pod in listed if leaves(pod)]
+        return [pod for pod in listed if must_evict(pod)]
 
     def cordon(self, why: str, *, check: bool) -> bool:
         """Cordon the node and return whether it was schedulable. A manually cordoned node is left unmarked."""
@@ -121,10 +126,10 @@ class Node:
         if node["spec"].get("unschedulable"):
             return False
         if not check:
-            self._patch({"metadata": {"annotations": {MARK: why}}, "spec": {"unschedulable": True}})
+            self._patch({"metadata": {"annotations": {DRAINED_ANNOTATION: why}}, "spec": {"unschedulable": True}})
         return True
 
-    def empty(self, seconds: float, *, check: bool) -> list[str]:
+    def drain(self, seconds: float, *, check: bool) -> list[str]:
         """Evict the pods that can run elsewhere and return them. Raises Failed with what blocks the eviction."""
         to_evict = [f"{pod['metadata']['namespace']}/{pod['metadata']['name']}" for pod in self.pods()]
         if to_evict and not check:
@@ -133,23 +138,23 @@ class Node:
             result = run(argv, timeout=seconds + 60, check=False)
             if result.status:
                 budgets = self.client.items("/apis/policy/v1/poddisruptionbudgets")
-                reasons = explain(self.pods(), budgets) or [result.err.strip()[-500:]]
+                reasons = eviction_blockers(self.pods(), budgets) or [result.err.strip()[-500:]]
                 raise Failed(f"{self.name} is not drained after {seconds:g} s and stays cordoned: {'; '.join(reasons)}")
         return to_evict
 
-    def release(self, seconds: float, *, check: bool, why: str = "") -> bool:
+    def uncordon(self, seconds: float, *, check: bool, why: str = "") -> bool:
         """Uncordon the node once it is ready, if Holdfast drained it, and return whether it did. Raises Failed.
 
         why: if set, uncordon the node only if it was drained for this reason.
         """
         node = self.read()
-        if not ours(node) or why not in ("", node["metadata"]["annotations"][MARK]):
+        if not is_drained_by_holdfast(node) or why not in ("", node["metadata"]["annotations"][DRAINED_ANNOTATION]):
             return False
         if not check:
-            reason = until(lambda: unready(self.read()), seconds, 1)
+            reason = until(lambda: not_ready_reason(self.read()), seconds, 1)
             if reason:
                 raise Failed(f"{self.name} is not ready after {seconds:g} s and stays cordoned: {reason}")
-            self._patch({"metadata": {"annotations": {MARK: None}}, "spec": {"unschedulable": None}})
+            self._patch({"metadata": {"annotations": {DRAINED_ANNOTATION: None}}, "spec": {"unschedulable": None}})
         return True
 
     def delete(self, *, check: bool) -> bool:

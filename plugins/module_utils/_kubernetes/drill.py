@@ -20,14 +20,18 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
+from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries as kube_program
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm, member, static
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import program as kube_program
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore as kube_restore
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object, moment
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
+    Client,
+    Object,
+    parse_timestamp,
+)
 
 HOME = Path("/var/lib/holdfast/kubernetes-drill")
 #: Ports on 127.0.0.1: etcd client, etcd peer and API server.
@@ -37,7 +41,7 @@ _UNITS = ("holdfast-kubernetes-drill-api", "holdfast-kubernetes-drill-etcd")
 _LIMITS = ("--property=CPUWeight=20", "--property=MemoryMax=2G", "--property=Nice=10")
 
 #: Tolerance in seconds for clock skew and for comparing the backup time with object creation times.
-_DOUBT = 5.0
+_CLOCK_TOLERANCE = 5.0
 #: Resources whose objects are created and deleted automatically.
 _TRANSIENT = ("events", "leases")
 
@@ -82,33 +86,33 @@ def clean() -> None:
     shutil.rmtree(HOME, ignore_errors=True)
 
 
-def start(unit: str, program: kube_program.Program, place: Path, name: str, flags: Mapping[str, str]) -> None:
+def start(unit: str, program: kube_program.Binary, place: Path, name: str, flags: Mapping[str, str]) -> None:
     """Run a binary from its image with resource limits. Raises Failed."""
     place.mkdir(mode=0o700)
     argv = [str(program.mount(place, name)), *kube_program.arguments(flags)]
     run(["systemd-run", "--quiet", "--collect", f"--unit={unit}", *_LIMITS, *argv])
 
 
-def serve(snapshot: Path, encryption: Path, seconds: float) -> Client:
+def start_from_backup(snapshot: Path, encryption: Path, seconds: float) -> Client:
     """Start etcd and an API server from the backup and return a client. Raises Failed with their last log lines."""
-    manifests = static.present()
-    etcd, api = (kube_program.Program.of(manifests[pod]) for pod in ("etcd", "kube-apiserver"))
+    manifests = static.current_manifests()
+    etcd, api = (kube_program.Binary.from_manifest(manifests[pod]) for pod in ("etcd", "kube-apiserver"))
     plan = restore.Plan("drill", {"drill": f"https://127.0.0.1:{PEER}"}, "drill", HOME / "etcd")
     restore.prepare(plan, snapshot, "root")
     current_config = kube_restore.ENCRYPTION.read_text(encoding="utf-8")
     backup_config = encryption.read_text(encoding="utf-8") if encryption.is_file() else current_config
-    durable.write(HOME / "encryption.yaml", kube_restore.readable(current_config, backup_config), 0o600)
+    durable.write(HOME / "encryption.yaml", kube_restore.merge_keys(current_config, backup_config), 0o600)
     start(_UNITS[1], etcd, HOME / "etcd-image", "etcd", etcd_flags(etcd.flags, plan.prepared, plan.name))
     start(_UNITS[0], api, HOME / "api-image", "kube-apiserver", api_flags(api.flags, HOME))
     server = f"https://127.0.0.1:{API}"
-    reason = until(lambda: kubeadm.unready(server, kubeadm.PKI / "ca.crt"), seconds, 1)
+    reason = until(lambda: kubeadm.api_unready_reason(server, kubeadm.PKI / "ca.crt"), seconds, 1)
     if reason:
-        logs = "\n".join(last_words(unit, 5) for unit in _UNITS)
+        logs = "\n".join(last_log_lines(unit, 5) for unit in _UNITS)
         raise Failed(f"the drill's API server is not ready after {seconds:g} s: {reason}\n{logs}")
-    return Client(replace(member.api().access, server=server), patience=3)
+    return Client(replace(member.admin_client().access, server=server), patience=3)
 
 
-def objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Object]]:
+def list_objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Object]]:
     """Return all objects by resource path and UID. Reading a Secret verifies that it can be decrypted."""
 
     def read(path: str) -> tuple[str, dict[str, Object]]:
@@ -118,20 +122,23 @@ def objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Object]
         return dict(pool.map(read, paths))
 
 
-def lacking(
+def missing_objects(
     live: Mapping[str, Mapping[str, Object]], copy: Mapping[str, Mapping[str, Object]], made: float
 ) -> list[str]:
     """Return the live objects that predate the backup (`made`, in Unix time) but are missing from it."""
     missing = []
     for path, by_uid in live.items():
         for uid, metadata in by_uid.items():
-            if uid not in copy.get(path, {}) and moment(metadata["creationTimestamp"]) < made - _DOUBT:
+            if (
+                uid not in copy.get(path, {})
+                and parse_timestamp(metadata["creationTimestamp"]) < made - _CLOCK_TOLERANCE
+            ):
                 prefix = f"{metadata['namespace']}/" if metadata.get("namespace") else ""
                 missing.append(f"{path.rpartition('/')[2]} {prefix}{metadata['name']}")
     return sorted(missing)
 
 
-def write(client: Client) -> None:
+def verify_write(client: Client) -> None:
     """Verify that the restored cluster accepts a write and delivers it to a watch. Raises Failed."""
     path = "/api/v1/namespaces/default/configmaps"
     before = client.request("GET", path)["metadata"]["resourceVersion"]
@@ -147,23 +154,25 @@ def drill(place: Path, made: float, seconds: float, clock: Callable[[], float] =
     HOME.mkdir(mode=0o700, parents=True)
     started_at = clock()
     try:
-        restored = serve(place / SNAPSHOT, place / kube_restore.ENCRYPTION.name, seconds)
+        restored = start_from_backup(place / SNAPSHOT, place / kube_restore.ENCRYPTION.name, seconds)
         ready_at = clock()
         # Aggregated APIs, such as metrics-server, do not run here.
-        paths = [kind.path() for kind in kube.kinds(restored)[0] if kind.plural not in _TRANSIENT]
-        stored = objects(restored, paths)
-        missing = lacking(objects(member.api(), paths), stored, made)
+        paths = [kind.path() for kind in kube.discover_kinds(restored)[0] if kind.plural not in _TRANSIENT]
+        stored = list_objects(restored, paths)
+        missing = missing_objects(list_objects(member.admin_client(), paths), stored, made)
         if missing:
             raise Failed(
                 f"{len(missing)} objects predate the backup but are missing from it: {', '.join(missing[:10])}"
             )
-        write(restored)
+        verify_write(restored)
     finally:
         clean()
-    return figures(stored, ready_at - started_at, clock() - ready_at)
+    return statistics(stored, ready_at - started_at, clock() - ready_at)
 
 
-def figures(stored: Mapping[str, Sequence[object] | Mapping[str, object]], up: float, verify: float) -> dict[str, Any]:
+def statistics(
+    stored: Mapping[str, Sequence[object] | Mapping[str, object]], up: float, verify: float
+) -> dict[str, Any]:
     """Return the counts of verified objects, Secrets and non-empty kinds, and the timings."""
     return {
         "objects": sum(len(by_uid) for by_uid in stored.values()),

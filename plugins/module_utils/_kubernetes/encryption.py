@@ -16,11 +16,11 @@ from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client as Etcd
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import text
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import encode_field
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client
 
 PREFIX = "/registry/secrets/"
 _STORED = re.compile(rb"k8s:enc:([a-z]+):v1:([^:]+):")
@@ -42,14 +42,14 @@ def key_of(value: bytes) -> str:
     return match[2].decode() if match else ""
 
 
-def count(values: Iterable[bytes]) -> Counter[str]:
+def count_by_key(values: Iterable[bytes]) -> Counter[str]:
     """Count stored values by encryption key."""
     return Counter(key_of(value) for value in values)
 
 
-def stored(etcd: Etcd) -> Iterable[bytes]:
+def stored_secrets(etcd: Etcd) -> Iterable[bytes]:
     """Yield the raw value of every Secret in etcd."""
-    start, end = text(PREFIX), text(range_end(PREFIX))
+    start, end = encode_field(PREFIX), encode_field(range_end(PREFIX))
     while True:
         response = etcd.post("kv/range", {"key": start, "range_end": end, "limit": _PAGE})
         entries = response.get("kvs", [])
@@ -59,15 +59,15 @@ def stored(etcd: Etcd) -> Iterable[bytes]:
         start = base64.b64encode(base64.b64decode(entries[-1]["key"]) + b"\0").decode()
 
 
-def first() -> str:
+def write_key_name() -> str:
     """Return the name of the write key, the first in this host's configuration. Raises Failed."""
-    names = list(restore.keys(restore.ENCRYPTION.read_text(encoding="utf-8")))
+    names = list(restore.parse_keys(restore.ENCRYPTION.read_text(encoding="utf-8")))
     if not names:
         raise Failed(f"{restore.ENCRYPTION} contains no key")
     return names[0]
 
 
-def read_at(metrics: str) -> float:
+def last_load_time(metrics: str) -> float:
     """Return the Unix time at which an API server last loaded its configuration, at startup or on a reload."""
     return max(map(float, _RELOADED.findall(metrics) + _STARTED.findall(metrics)), default=0.0)
 
@@ -81,7 +81,7 @@ def await_reload(server: str, kubeconfig: Path, seconds: float) -> None:
         result = run(argv, check=False)
         if result.status:
             return result.err.strip()[-300:]
-        return "" if read_at(result.out) >= written else "the new encryption configuration is still not loaded"
+        return "" if last_load_time(result.out) >= written else "the new encryption configuration is still not loaded"
 
     reason = until(poll, seconds, 2)
     if reason:
@@ -94,15 +94,15 @@ def rewrite(client: Client) -> None:
         path = f"/api/v1/namespaces/{secret['metadata']['namespace']}/secrets/{secret['metadata']['name']}"
         try:
             client.request("PUT", path, {"apiVersion": "v1", "kind": "Secret", **secret})
-        except Refused as error:
+        except ApiError as error:
             if error.status not in _GONE_OR_NEWER:
                 raise
 
 
-def renew(client: Client, etcd: Etcd) -> Counter[str]:
+def reencrypt(client: Client, etcd: Etcd) -> Counter[str]:
     """Re-encrypt Secrets and count them in etcd by key. Raises Failed unless all use the first key."""
     rewrite(client)
-    name, counts = first(), count(stored(etcd))
+    name, counts = write_key_name(), count_by_key(stored_secrets(etcd))
     remaining = {key or "no key": number for key, number in counts.items() if key != name}
     if remaining:
         raise Failed(f"not all Secrets are encrypted with {name}: {remaining}; rerun")

@@ -28,9 +28,9 @@ class State:
         """Return whether the node's etcd member does not report a status."""
         return self.etcd.down(name)
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the node's etcd member is the leader."""
-        return self.etcd.leads(name)
+        return self.etcd.is_leader(name)
 
     def reasons(self, name: str) -> list[str]:
         """Return why the control plane node must not stop now.
@@ -69,18 +69,18 @@ class Adapter:
         """Query all etcd members and API servers."""
         probes = [member.Ready(f"{url}/readyz", ca=CA) for url in self.servers.values()]
         with ThreadPoolExecutor(max(1, len(probes))) as pool:
-            results = pool.map(member.ask, probes)
+            results = pool.map(member.probe, probes)
             etcd = self.etcd.load()
         return State(etcd, {name: reason for name, reason in zip(self.servers, results) if reason})
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Transfer etcd leadership to another member."""
-        self.etcd.hand_over(name, successor)
+        self.etcd.switch_over(name, successor)
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
-    return Adapter(guard.made(options), options["servers"])
+    return Adapter(guard.create_adapter(options), options["servers"])
 
 
-GUARDS = {"kubernetes": made}
+GUARDS = {"kubernetes": create_adapter}

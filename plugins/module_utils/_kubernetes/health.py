@@ -29,17 +29,17 @@ _PRESSURES = ("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailab
 _SLICES = "/apis/discovery.k8s.io/v1/namespaces/kube-system/endpointslices"
 _METRICS = "/apis/metrics.k8s.io/v1beta1/nodes"
 #: DNS query timeout in seconds, and the number of attempts, because UDP may drop a query.
-_ANSWER, _TRIES = 2.0, 3
+_DNS_TIMEOUT, _DNS_ATTEMPTS = 2.0, 3
 #: Seconds to wait for a new node's first metrics: a few 15 s scrape intervals of metrics-server.
-_FIRST_METRICS = 60.0
+_METRICS_TIMEOUT = 60.0
 
 
 @dataclass(frozen=True)
-class Reading:
+class ProbeResults:
     """The results of one check. Strings are errors, empty on success; metrics: the nodes that have metrics."""
 
     nodes: Sequence[Object] = ()
-    serving: kube_serving.Look = field(default_factory=kube_serving.Look)
+    serving: kube_serving.ProbeResults = field(default_factory=kube_serving.ProbeResults)
     undecided: Mapping[str, str] = field(default_factory=dict)
     waiting: Sequence[str] = ()
     servers: Mapping[str, str] = field(default_factory=dict)
@@ -47,7 +47,7 @@ class Reading:
     metrics: Sequence[str] | str = ()
 
 
-def judge(declared: Iterable[str], reading: Reading, *, metrics: bool) -> list[str]:
+def find_problems(declared: Iterable[str], reading: ProbeResults, *, metrics: bool) -> list[str]:
     """Return a message for each problem; empty if the cluster is healthy.
 
     declared: the node names; metrics: whether every node must have metrics.
@@ -57,7 +57,7 @@ def judge(declared: Iterable[str], reading: Reading, *, metrics: bool) -> list[s
     problems += [f"{name} is not in the cluster" for name in declared if name not in nodes]
     problems += [f"{name} is in the cluster but not in the inventory" for name in sorted(set(nodes) - set(declared))]
     for name, node in nodes.items():
-        problems += [f"{name} {reason}" for reason in _node(node)]
+        problems += [f"{name} {reason}" for reason in _node_problems(node)]
     problems += [
         f"{name}: the kubelet has no valid certificate: {reason}" for name, reason in reading.serving.lacking.items()
     ]
@@ -72,45 +72,47 @@ def judge(declared: Iterable[str], reading: Reading, *, metrics: bool) -> list[s
     return problems
 
 
-def _node(node: Mapping[str, Any]) -> list[str]:
+def _node_problems(node: Mapping[str, Any]) -> list[str]:
     conditions = {entry["type"]: entry for entry in (node.get("status") or {}).get("conditions", ())}
-    reason = kube.unready(node)
+    reason = kube.not_ready_reason(node)
     problems = [f"is not ready: {reason}"] if reason else []
     pressures = [conditions[entry] for entry in _PRESSURES if conditions.get(entry, {}).get("status") == "True"]
     problems += [f"has {entry['type']}: {entry.get('message', '')}" for entry in pressures]
     return problems + (["is cordoned and accepts no new pods"] if (node.get("spec") or {}).get("unschedulable") else [])
 
 
-def read(
+def collect(
     client: Client,
     identities: Mapping[str, Iterable[str]],
     servers: Sequence[str],
     dns: Mapping[str, str],
     *,
     metrics: bool,
-) -> Reading:
+) -> ProbeResults:
     """Probe the cluster. Raises Failed if the API cannot be queried at all.
 
     identities: names and addresses by node; servers: API server URLs; dns: the `address` of the cluster DNS and a
     `name` that it must resolve; metrics: whether to check node metrics.
     """
     nodes = list(client.items("/api/v1/nodes"))
-    waiting, pending = approve.approve(kube_serving.by_client(client), identities, check=True)
+    waiting, pending = approve.approve(kube_serving.client_requester(client), identities, check=True)
     slices = client.items(_SLICES, labelSelector="kubernetes.io/service-name=kube-dns")
     replicas = sorted({address for endpoint_slice in slices for address in _addresses(endpoint_slice)})
-    return Reading(
+    return ProbeResults(
         nodes,
-        kube_serving.look(nodes, client.access.ca),
+        kube_serving.probe_kubelets(nodes, client.access.ca),
         pending,
         waiting,
-        _each(servers, lambda url: readiness(client, url)),
+        _probe_all(servers, lambda url: probe_api_server(client, url)),
         # Also query each replica directly, which tests the pod network across nodes and zones.
-        _each([dns["address"], *replicas], lambda address: resolve(address, dns["name"])),
-        _measured(client, [node["metadata"]["name"] for node in nodes if not _node(node)]) if metrics else (),
+        _probe_all([dns["address"], *replicas], lambda address: probe_dns(address, dns["name"])),
+        _nodes_with_metrics(client, [node["metadata"]["name"] for node in nodes if not _node_problems(node)])
+        if metrics
+        else (),
     )
 
 
-def _each(asked: Sequence[str], function: Callable[[str], str]) -> dict[str, str]:
+def _probe_all(asked: Sequence[str], function: Callable[[str], str]) -> dict[str, str]:
     with ThreadPoolExecutor(max(1, min(32, len(asked)))) as pool:
         return dict(zip(asked, pool.map(function, asked)))
 
@@ -124,7 +126,7 @@ def _addresses(endpoints: Mapping[str, Any]) -> list[str]:
     return [address for endpoint in ready for address in endpoint["addresses"]]
 
 
-def _measured(client: Client, expected: Sequence[str]) -> list[str] | str:
+def _nodes_with_metrics(client: Client, expected: Sequence[str]) -> list[str] | str:
     """Return the nodes that have metrics, or the API error. Waits because a new node's metrics take a while."""
     result: list[str] | str = []
 
@@ -137,15 +139,15 @@ def _measured(client: Client, expected: Sequence[str]) -> list[str] | str:
             return result
         return "" if set(expected) <= set(result) else "some nodes have no metrics"
 
-    until(poll, _FIRST_METRICS, pause=2)
+    until(poll, _METRICS_TIMEOUT, pause=2)
     return result
 
 
-def readiness(client: Client, url: str) -> str:
+def probe_api_server(client: Client, url: str) -> str:
     """Probe one API server directly and return why it is not ready; empty if it is."""
     parts = urllib.parse.urlsplit(url)
     connection = http.client.HTTPSConnection(
-        parts.hostname or "", parts.port, timeout=5, context=kube.context(client.access)
+        parts.hostname or "", parts.port, timeout=5, context=kube.tls_context(client.access)
     )
     try:
         connection.request("GET", "/readyz")
@@ -158,18 +160,18 @@ def readiness(client: Client, url: str) -> str:
     return "" if response.status == http.client.OK else body[:300] or f"HTTP {response.status}"
 
 
-def resolve(address: str, name: str) -> str:
+def probe_dns(address: str, name: str) -> str:
     """Return why a DNS server cannot resolve a name to an IPv4 address; empty if it can."""
     family = socket.AF_INET6 if ":" in address else socket.AF_INET
     reason = ""
-    for _ in range(_TRIES):
+    for _ in range(_DNS_ATTEMPTS):
         query_id = random.randrange(1 << 16)  # noqa: S311 - only matches responses to queries, not used for security
         try:
             with socket.socket(family, socket.SOCK_DGRAM) as sock:
-                sock.settimeout(_ANSWER)
+                sock.settimeout(_DNS_TIMEOUT)
                 sock.connect((address, 53))
-                sock.send(question(query_id, name))
-                reason = verdict(sock.recv(4096), query_id)
+                sock.send(build_dns_query(query_id, name))
+                reason = dns_response_error(sock.recv(4096), query_id)
         except OSError as error:
             reason = str(error)
         if not reason:
@@ -177,13 +179,13 @@ def resolve(address: str, name: str) -> str:
     return reason
 
 
-def question(number: int, name: str) -> bytes:
+def build_dns_query(number: int, name: str) -> bytes:
     """Build a DNS query (RFC 1035, 4.1): recursion desired, type A, class IN."""
     labels = b"".join(bytes([len(label)]) + label.encode("ascii") for label in name.rstrip(".").split("."))
     return struct.pack(">6H", number, 0x0100, 1, 0, 0, 0) + labels + b"\0" + struct.pack(">2H", 1, 1)
 
 
-def verdict(response: bytes, number: int) -> str:
+def dns_response_error(response: bytes, number: int) -> str:
     """Return what is wrong with a DNS response; empty if it matches the query and has an answer."""
     if len(response) < 12:
         return "the response is truncated"

@@ -20,7 +20,7 @@ from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client
 
 KUBERNETES = Path("/etc/kubernetes")
@@ -29,7 +29,7 @@ ADMIN = KUBERNETES / "admin.conf"
 KUBELET = KUBERNETES / "kubelet.conf"
 MANIFESTS = KUBERNETES / "manifests"
 #: Marks an operation that is in progress or was interrupted on this host, and names it: init, join or restore.
-BEGUN = KUBERNETES / "holdfast-begun"
+IN_PROGRESS_MARKER = KUBERNETES / "holdfast-begun"
 RESTORE = "restore"
 #: On tmpfs: passes the join credentials to kubeadm, which only reads them from a file.
 DISCOVERY = Path("/run/holdfast/kubernetes-discovery.conf")
@@ -49,37 +49,39 @@ _DATA = re.compile(r"(?m)^( +dataDir:) *(\S+)$")
 MEMBER = "member"  # is a member of the cluster
 JOINABLE = "joinable"  # is not a member, and a live cluster exists
 UNFORMED = "unformed"  # is not a member, and no API server responds
-FOUNDING = "founding"  # started to bootstrap a cluster
+BOOTSTRAPPING = "founding"  # started to bootstrap a cluster
 
 #: Timeout in seconds for bootstrap and join. Images are already present, but machines may be slow.
-_LONG = 900
+_KUBEADM_TIMEOUT = 900
 
 
 @dataclass(frozen=True)
-class Host:
+class HostState:
     """Local kubeadm state. joined: the host has cluster credentials; begun: the interrupted operation, if any."""
 
     joined: bool
     begun: str = ""
 
 
-def look() -> Host:
+def read_host_state() -> HostState:
     """Read this host's local kubeadm state."""
-    return Host(KUBELET.is_file(), BEGUN.read_text(encoding="utf-8").strip() if BEGUN.exists() else "")
+    return HostState(
+        KUBELET.is_file(), IN_PROGRESS_MARKER.read_text(encoding="utf-8").strip() if IN_PROGRESS_MARKER.exists() else ""
+    )
 
 
-def standing(host: Host, *, live: bool) -> str:
+def membership_state(host: HostState, *, live: bool) -> str:
     """Return MEMBER, JOINABLE, UNFORMED or BOOTSTRAPPING for a host. live: whether a cluster responds."""
     if host.joined and not host.begun:
         return MEMBER
     if host.begun == "init":
-        return FOUNDING
+        return BOOTSTRAPPING
     return JOINABLE if live else UNFORMED
 
 
-def unready(address: str, ca: Path) -> str:
+def api_unready_reason(address: str, ca: Path) -> str:
     """Return why the API server at a base URL is not ready; empty if it is. The check needs no authentication."""
-    return member.ask(member.Ready(f"{address}/readyz", ca=str(ca)))
+    return member.probe(member.Ready(f"{address}/readyz", ca=str(ca)))
 
 
 def version(program: str = "kubeadm") -> str:
@@ -87,7 +89,7 @@ def version(program: str = "kubeadm") -> str:
     return run([program, "version", "-o", "short"]).out.strip()
 
 
-def pinned(config: str, kubernetes: str, etcd: str = "", data: Path | None = None) -> str:
+def pin_config(config: str, kubernetes: str, etcd: str = "", data: Path | None = None) -> str:
     """Return the configuration pinned to the installed version, because only an upgrade may change the version.
 
     etcd: the running etcd image tag; data: its data directory. If either is unset, the configured value is kept.
@@ -97,7 +99,7 @@ def pinned(config: str, kubernetes: str, etcd: str = "", data: Path | None = Non
     return re.sub(r"(?m)^( +imageTag:).*$", rf"\g<1> {etcd}", text) if etcd else text
 
 
-def data() -> Path | None:
+def etcd_data_dir() -> Path | None:
     """Return the etcd data directory of this host, fixed at the member's first start; None without a member."""
     for directory in (MANIFESTS, STOPPED):
         manifest = directory / "etcd.yaml"
@@ -107,13 +109,13 @@ def data() -> Path | None:
     return None
 
 
-def declared_data(config: str) -> str:
+def configured_data_dir(config: str) -> str:
     """Return the configured data directory for a new etcd member; empty if none is configured."""
     match = _DATA.search(config)
     return match[2] if match else ""
 
 
-def accepting(config: str, check: str) -> str:
+def ignore_preflight_check(config: str, check: str) -> str:
     """Return the configuration with one more ignored preflight check. kubeadm accepts `all` only on its own."""
 
     def extend(match: re.Match[str]) -> str:
@@ -123,13 +125,13 @@ def accepting(config: str, check: str) -> str:
     return re.sub(r"(?m)^( +ignorePreflightErrors:) (\[.*\])$", extend, config)
 
 
-def check_data(config: str) -> str:
+def check_data_dir(config: str) -> str:
     """Verify that the data directory for a new etcd member holds no data of another member.
 
     Returns the kubeadm preflight check that this replaces, which requires an empty directory. A dedicated disk has
     `lost+found`, and another service may use a subdirectory. config: the cluster's configuration. Raises Failed.
     """
-    directory = declared_data(config)
+    directory = configured_data_dir(config)
     if not directory:
         return ""
     if Path(directory, "member").exists():
@@ -137,16 +139,16 @@ def check_data(config: str) -> str:
     return f"DirAvailable-{directory.replace('/', '-')}"
 
 
-_BETWEEN = "\n---\n"
+_DOCUMENT_SEPARATOR = "\n---\n"
 
 
-def documents(text: str) -> dict[str, str]:
+def split_documents(text: str) -> dict[str, str]:
     """Split a kubeadm configuration into its YAML documents, by kind."""
-    parts = (part.strip() for part in text.split(_BETWEEN))
+    parts = (part.strip() for part in text.split(_DOCUMENT_SEPARATOR))
     return {match[1]: part for part in parts if (match := re.search(r"(?m)^kind: (\w+)$", part))}
 
 
-def uploaded(client: Client) -> str:
+def uploaded_config(client: Client) -> str:
     """Return the ClusterConfiguration that kubeadm stores in the cluster; empty if there is none."""
     configmap = client.get(_CONFIG)
     return str((configmap or {}).get("data", {}).get("ClusterConfiguration", ""))
@@ -154,7 +156,7 @@ def uploaded(client: Client) -> str:
 
 def cluster_version(client: Client) -> str:
     """Return the minimum version of the cluster's API servers, such as v1.36.3; empty if none is recorded."""
-    return version_of(uploaded(client))
+    return version_of(uploaded_config(client))
 
 
 def version_of(config: str) -> str:
@@ -169,32 +171,32 @@ class Kubeadm:
     def __init__(self, config: str, *, etcd: str = "", program: str = "kubeadm") -> None:
         """Store the configuration, pinned to the binary's version and this host's etcd; see `pin_config`."""
         self.program, self.version = program, version(program)
-        self.config = pinned(config, self.version, etcd, data())
+        self.config = pin_config(config, self.version, etcd, etcd_data_dir())
 
-    def __call__(self, *argv: str, timeout: float = 120, env: dict[str, str] | None = None) -> Done:
+    def __call__(self, *argv: str, timeout: float = 120, env: dict[str, str] | None = None) -> CommandResult:
         """Run kubeadm with the configuration on standard input, so that no file is written. Raises Failed."""
         return run([self.program, *argv, "--config", "/dev/stdin"], stdin=self.config, timeout=timeout, env=env)
 
-    def declared(self) -> str:
+    def cluster_configuration(self) -> str:
         """Return the ClusterConfiguration as kubeadm would store it, with defaults and ordered keys. Raises Failed.
 
         JoinConfiguration is omitted: kubeadm would look for the discovery file, which exists only during a join.
         """
-        sections = documents(self.config)
+        sections = split_documents(self.config)
         sections.pop("JoinConfiguration", None)
         argv = [self.program, "config", "migrate", "--old-config", "/dev/stdin"]
-        migrated = documents(run(argv, stdin=_BETWEEN.join(sections.values())).out)
+        migrated = split_documents(run(argv, stdin=_DOCUMENT_SEPARATOR.join(sections.values())).out)
         if "ClusterConfiguration" not in migrated:
             raise Failed("kubeadm's configuration has no document of kind ClusterConfiguration")
         return migrated["ClusterConfiguration"] + "\n"
 
-    def access(self) -> None:
+    def create_client_credentials(self) -> None:
         """Create this host's etcd client certificate and admin kubeconfig, signed by its local CAs."""
         self("init", "phase", "certs", "etcd-healthcheck-client")
         if not ADMIN.is_file():
             self("init", "phase", "kubeconfig", "admin")
 
-    def certify(self, name: str) -> None:
+    def reissue_certificate(self, name: str) -> None:
         """Reissue a certificate, such as apiserver, with the currently declared names.
 
         `kubeadm certs renew` would keep the existing names. Raises Failed, leaving the old certificate in place.
@@ -208,24 +210,26 @@ class Kubeadm:
             for kind in ("key", "crt"):
                 Path(directory, f"{name}.{kind}").replace(PKI / f"{name}.{kind}")
 
-    def _begin(self, verb: str, cluster: str) -> _Begun:
+    def _start_operation(self, verb: str, cluster: str) -> _InProgress:
         """Start a bootstrap or join, or resume one: kubeadm's phases are repeatable, but its preflight checks are not.
 
         An aborted restore is not resumed; only its certificates are kept.
         """
-        interrupted = look().begun
+        interrupted = read_host_state().begun
         shutil.rmtree(STOPPED, ignore_errors=True)
         if interrupted == RESTORE:
             KUBELET.unlink(missing_ok=True)
-        self.config = accepting(self.config, "all" if interrupted not in ("", RESTORE) else check_data(cluster))
-        return _Begun(verb)
+        self.config = ignore_preflight_check(
+            self.config, "all" if interrupted not in ("", RESTORE) else check_data_dir(cluster)
+        )
+        return _InProgress(verb)
 
-    def found(self) -> None:
+    def bootstrap(self) -> None:
         """Bootstrap a cluster, or resume an interrupted bootstrap."""
-        with self._begin("init", self.config):
-            self("init", "--skip-token-print", timeout=_LONG)
+        with self._start_operation("init", self.config):
+            self("init", "--skip-token-print", timeout=_KUBEADM_TIMEOUT)
 
-    def identity(self, node: str) -> dict[str, str]:
+    def issue_node_credentials(self, node: str) -> dict[str, str]:
         """Issue the credentials that a node uses until its kubelet has a certificate. They are valid for no other node.
 
         Runs on a control plane node, which has the CA. Returns the fields of a kubeconfig user. Raises Failed.
@@ -240,33 +244,33 @@ class Kubeadm:
         cluster: the cluster's configuration, for a control plane node.
         """
         DISCOVERY.parent.mkdir(mode=0o755, exist_ok=True)
-        durable.write(DISCOVERY, discovery(user, server, ca.read_bytes()), 0o600)
+        durable.write(DISCOVERY, discovery_kubeconfig(user, server, ca.read_bytes()), 0o600)
         try:
-            with self._begin("join", cluster) as resumed:
+            with self._start_operation("join", cluster) as resumed:
                 # The kubelet has credentials, so its Node exists, and kubeadm would reject the duplicate name.
                 skip_flags = ["--skip-phases=kubelet-start"] if resumed and KUBELET.is_file() else []
-                self("join", *skip_flags, timeout=_LONG)
+                self("join", *skip_flags, timeout=_KUBEADM_TIMEOUT)
         finally:
             DISCOVERY.unlink()
 
 
-class _Begun:
+class _InProgress:
     """Context that marks a kubeadm operation as in progress. Entering returns whether one was interrupted."""
 
     def __init__(self, verb: str) -> None:
         self.verb = verb
 
     def __enter__(self) -> bool:
-        resumed = BEGUN.exists()
-        durable.write(BEGUN, f"{self.verb}\n")
+        resumed = IN_PROGRESS_MARKER.exists()
+        durable.write(IN_PROGRESS_MARKER, f"{self.verb}\n")
         return resumed
 
     def __exit__(self, kind: object, *_: object) -> None:
         if kind is None:
-            BEGUN.unlink()
+            IN_PROGRESS_MARKER.unlink()
 
 
-def discovery(user: dict[str, str], server: str, ca: bytes) -> str:
+def discovery_kubeconfig(user: dict[str, str], server: str, ca: bytes) -> str:
     """Return the discovery kubeconfig that kubeadm uses to find the cluster and authenticate the join."""
     return json.dumps(
         {
@@ -285,7 +289,7 @@ def discovery(user: dict[str, str], server: str, ca: bytes) -> str:
     )
 
 
-def clear() -> None:
+def clear_pod_network() -> None:
     """Remove the pod network state that a previous cluster left on a host that is not a member."""
     for directory in NETWORK:
         if directory.is_dir():
@@ -296,17 +300,17 @@ def clear() -> None:
             run(["ip", "link", "delete", link])
 
 
-def leave() -> bool:
+def reset() -> bool:
     """Undo a bootstrap or join on this host, and return whether there was anything to reset.
 
     The etcd data is moved aside within its directory, which may be a mount point or hold another service's data.
     The remaining members must remove this node from the cluster first.
     """
-    data_dir = data()
-    if not (KUBELET.exists() or BEGUN.exists() or (MANIFESTS.is_dir() and any(MANIFESTS.iterdir()))):
+    data_dir = etcd_data_dir()
+    if not (KUBELET.exists() or IN_PROGRESS_MARKER.exists() or (MANIFESTS.is_dir() and any(MANIFESTS.iterdir()))):
         return False
-    run(["kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"], timeout=_LONG)
-    clear()
+    run(["kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"], timeout=_KUBEADM_TIMEOUT)
+    clear_pod_network()
     if data_dir and (data_dir / "member").exists():
         shutil.rmtree(data_dir / REMOVED, ignore_errors=True)
         (data_dir / REMOVED).mkdir(mode=0o700)

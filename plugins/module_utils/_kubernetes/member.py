@@ -13,25 +13,25 @@ from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.tried import insist
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import require
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import member
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import versions as etcd_versions
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client as Etcd
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Status
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries, serving, static, trust
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import program, serving, static, trust
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import spelled
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import normalize_name
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     Client,
-    Unreachable,
+    UnreachableError,
     read_kubeconfig,
 )
 
 
 @dataclass(frozen=True)
-class Wish:
+class NodeSpec:
     """The desired state of this control plane node: its name, address, and the timeout per step in seconds."""
 
     name: str
@@ -41,33 +41,33 @@ class Wish:
     api_names: tuple[str, ...] = ()  # names and addresses that the API server certificate must contain
 
     @property
-    def etcd(self) -> member.Wish:
+    def etcd(self) -> member.Identity:
         """The desired state of the node's etcd member."""
-        return member.Wish(self.name, f"https://{self.address}:2380")
+        return member.Identity(self.name, f"https://{self.address}:2380")
 
 
-def api() -> Client:
+def admin_client() -> Client:
     """Return an admin API client for this control plane node."""
     return Client(read_kubeconfig(str(kubernetes_kubeadm.ADMIN)))
 
 
-def join(spec: Wish, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server: str) -> None:
+def join(spec: NodeSpec, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server: str) -> None:
     """Join this control plane node to the live cluster, replacing any node of the same name that lost its data.
 
     Raises Failed while an etcd member is down, because adding a member would raise the quorum.
     """
-    kubeadm.access()
-    client = api()
-    cluster = kubernetes_kubeadm.uploaded(client)
+    kubeadm.create_client_credentials()
+    client = admin_client()
+    cluster = kubernetes_kubeadm.uploaded_config(client)
     check_version(kubeadm.version, kubernetes_kubeadm.version_of(cluster))
-    host = kubernetes_kubeadm.look()
+    host = kubernetes_kubeadm.read_host_state()
     if host.begun in ("", kubernetes_kubeadm.RESTORE):
-        _forget(spec, etcd, client)
-        kubernetes_kubeadm.clear()
-    kubeadm.join(kubeadm.identity(spec.name), server, cluster=cluster)
+        _remove_stale_node(spec, etcd, client)
+        kubernetes_kubeadm.clear_pod_network()
+    kubeadm.join(kubeadm.issue_node_credentials(spec.name), server, cluster=cluster)
 
 
-def registered(name: str, seconds: float) -> None:
+def wait_until_registered(name: str, seconds: float) -> None:
     """Wait until this host's kubelet has registered its Node. kubeadm returns earlier, and the next step needs it.
 
     Raises Failed.
@@ -85,12 +85,12 @@ def registered(name: str, seconds: float) -> None:
         raise Failed(f"{name} joined, but after {seconds:g} s: {reason}; see journalctl -u kubelet")
 
 
-def _forget(spec: Wish, etcd: Etcd, client: Client) -> None:
+def _remove_stale_node(spec: NodeSpec, etcd: Etcd, client: Client) -> None:
     """Remove the stale etcd member and Node of a previous host with this name."""
     live = etcd.members()
     unreachable = [key for key, status in etcd.statuses(live).items() if not isinstance(status, Status)]
     member.check_join(spec.etcd, live, unreachable)
-    stale_member = member.stale(spec.etcd, live, unreachable)
+    stale_member = member.find_stale_member(spec.etcd, live, unreachable)
     if stale_member:
         etcd.remove(stale_member.id)
     if client.get(f"/api/v1/nodes/{spec.name}"):
@@ -106,7 +106,7 @@ def check_version(own: str, cluster: str) -> None:
         )
 
 
-def old(report: str, seconds: float) -> list[str]:
+def expiring_certificates(report: str, seconds: float) -> list[str]:
     """Return the certificates that expire within `seconds`, from `kubeadm certs check-expiration -o json`."""
     return [
         certificate["name"]
@@ -115,29 +115,29 @@ def old(report: str, seconds: float) -> list[str]:
     ]
 
 
-def unnamed(certificate: Path, names: Collection[str]) -> list[str]:
+def missing_names(certificate: Path, names: Collection[str]) -> list[str]:
     """Return the names and addresses that are missing from a certificate (RFC 5280, subjectAltName)."""
     if not names:
         return []
     text = run(["openssl", "x509", "-in", str(certificate), "-noout", "-ext", "subjectAltName"]).out
-    present = {spelled(entry.lower()) for entry in re.findall(r"(?:DNS|IP Address):([^,\s]+)", text)}
-    return [name for name in names if spelled(name.lower()) not in present]
+    present = {normalize_name(entry.lower()) for entry in re.findall(r"(?:DNS|IP Address):([^,\s]+)", text)}
+    return [name for name in names if normalize_name(name.lower()) not in present]
 
 
-def renew(kubeadm: kubernetes_kubeadm.Kubeadm, pods: static.Pods, spec: Wish) -> None:
+def renew_certificates(kubeadm: kubernetes_kubeadm.Kubeadm, pods: static.Pods, spec: NodeSpec) -> None:
     """Renew all certificates of this control plane node, and restart the static pods, which read them only once."""
-    with static.beginning():
+    with static.restarting():
         kubeadm("certs", "renew", "all")
-        trust.embed(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"))
-        pods.renew(static.present(), spec.timeout)
+        trust.embed_ca_bundle(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"))
+        pods.restart_or_roll_back(static.current_manifests(), spec.timeout)
 
 
-def keep_kubelet(spec: Wish, client: Client, *, check: bool) -> list[str]:
+def reconcile_kubelet(spec: NodeSpec, client: Client, *, check: bool) -> list[str]:
     """Reconcile this control plane node's kubelet with the CA bundle, and approve its serving certificate."""
     authorities = trust.CA.read_text(encoding="utf-8")
-    steps = trust.keep_kubelet(authorities, spec.timeout, check=check)
+    steps = trust.reconcile_kubelet(authorities, spec.timeout, check=check)
     if steps and not check:
-        serving.insist(client, authorities, [spec.name], spec.timeout)
+        serving.require_certificates(client, authorities, [spec.name], spec.timeout)
     return steps
 
 
@@ -153,7 +153,7 @@ class Outcome:
     halted: str = ""
 
 
-def shown(outcome: Outcome) -> list[dict[str, str]]:
+def ansible_diff(outcome: Outcome) -> list[dict[str, str]]:
     """Format the outcome as an Ansible diff."""
     return [
         {"before_header": path, "after_header": path, "before": before, "after": after}
@@ -161,8 +161,8 @@ def shown(outcome: Outcome) -> list[dict[str, str]]:
     ]
 
 
-def keep(
-    spec: Wish,
+def reconcile(
+    spec: NodeSpec,
     kubeadm: kubernetes_kubeadm.Kubeadm,
     adapter: guard.Adapter,
     lock: Lock,
@@ -174,39 +174,42 @@ def keep(
     Nodes change one at a time, under the cluster lock and only if etcd can spare a member. Nothing is changed during
     an unfinished upgrade, which an older kubeadm would otherwise revert. Raises Failed.
     """
-    client = api()
+    client = admin_client()
     pods = static.Pods(client, spec.name)
     outcome = Outcome([], [])
-    restart_state = static.begun()
+    restart_state = static.read_restart_state()
     if restart_state == static.BUSY:
         outcome.halted = "another run is restarting the static pods; nothing is changed until it finishes"
         return outcome
     if restart_state and not check:
-        static.put_back()
-    absent_names = unnamed(trust.LEAVES[trust.CA], spec.api_names)
+        static.start_all()
+    absent_names = missing_names(trust.LEAVES[trust.CA], spec.api_names)
     if absent_names:  # the API server reloads its certificate automatically
         outcome.steps.append(f"certify {', '.join(absent_names)}")
         if not check:
-            kubeadm.certify("apiserver")
-    to_renew = old(kubeadm("certs", "check-expiration", "-o", "json").out, spec.renew_before) or trust.outdated()
+            kubeadm.reissue_certificate("apiserver")
+    to_renew = (
+        expiring_certificates(kubeadm("certs", "check-expiration", "-o", "json").out, spec.renew_before)
+        or trust.outdated_certificates()
+    )
     if to_renew:
         outcome.steps.append(f"renew {', '.join(to_renew)}")
         if not check:
             stop = guard.Stop(spec.name, timeout=spec.timeout)
-            guard.stop(adapter, lock, stop, lambda: renew(kubeadm, pods, spec))
-    running_version = static.tag(static.present()["kube-apiserver"])
+            guard.stop(adapter, lock, stop, lambda: renew_certificates(kubeadm, pods, spec))
+    running_version = static.tag(static.current_manifests()["kube-apiserver"])
     if {running_version, version(client)} - {"", kubeadm.version}:
         outcome.halted = (
             f"an upgrade was interrupted: this API server runs {running_version}, but kubeadm is {kubeadm.version}. "
             "The control plane is left unchanged until `holdfast upgrade kubernetes` completes"
         )
         return outcome
-    updated = trust.embed(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"), check=check)
+    updated = trust.embed_ca_bundle(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"), check=check)
     outcome.steps += [f"trust other authorities in {name}" for name in updated]
-    replace(spec, kubeadm, pods, adapter, lock, outcome=outcome, check=check)
-    outcome.steps += keep_kubelet(spec, client, check=check)
-    declared = kubeadm.declared()
-    stored = kubernetes_kubeadm.uploaded(client)  # another control plane node may have uploaded it by now
+    replace_static_pods(spec, kubeadm, pods, adapter, lock, outcome=outcome, check=check)
+    outcome.steps += reconcile_kubelet(spec, client, check=check)
+    declared = kubeadm.cluster_configuration()
+    stored = kubernetes_kubeadm.uploaded_config(client)  # another control plane node may have uploaded it by now
     if stored.strip() != declared.strip():
         outcome.steps.append("upload the configuration")
         outcome.diff.append(("ConfigMap kube-system/kubeadm-config", stored, declared))
@@ -219,12 +222,12 @@ def version(client: Client) -> str:
     """Return the cluster version, or empty if no API server responds, since new manifests may be the fix."""
     try:
         return kubernetes_kubeadm.cluster_version(client)
-    except Unreachable:
+    except UnreachableError:
         return ""
 
 
-def replace(
-    wish: Wish,
+def replace_static_pods(
+    wish: NodeSpec,
     kubeadm: kubernetes_kubeadm.Kubeadm,
     pods: static.Pods,
     adapter: guard.Adapter,
@@ -234,11 +237,11 @@ def replace(
     check: bool,
 ) -> None:
     """Replace static pods whose manifests differ from what kubeadm would write now, under the guard. Raises Failed."""
-    interrupted = static.begun() == static.CUT_OFF
+    interrupted = static.read_restart_state() == static.INTERRUPTED
     if interrupted and not check:
-        static.put_back()
-    before = static.present()
-    changed = static.changes(before, static.wanted(kubeadm))
+        static.start_all()
+    before = static.current_manifests()
+    changed = static.changed_manifests(before, static.desired_manifests(kubeadm))
     if "etcd" in changed and before["etcd"]:
         refusal = etcd_versions.refusal(static.tag(before["etcd"]), static.tag(changed["etcd"]))
         if refusal:
@@ -247,12 +250,12 @@ def replace(
     outcome.steps += [f"replace {pod}" if pod in changed else f"start {pod} anew" for pod in to_restart]
     outcome.diff += [(f"{kubernetes_kubeadm.MANIFESTS}/{pod}.yaml", before[pod], text) for pod, text in changed.items()]
     if changed:
-        insist("new static pods", lambda: program.refusals(changed))
+        require("new static pods", lambda: binaries.flag_errors(changed))
     if to_restart and not check:
         stop = guard.Stop(wish.name, leader="etcd" in to_restart, timeout=wish.timeout)
 
         def restart_pods() -> None:
-            with static.beginning():
-                pods.renew(to_restart, wish.timeout)
+            with static.restarting():
+                pods.restart_or_roll_back(to_restart, wish.timeout)
 
         guard.stop(adapter, lock, stop, restart_pods)

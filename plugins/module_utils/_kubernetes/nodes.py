@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client
 
 Object = dict[str, Any]
 Taint = dict[str, str]
@@ -21,18 +21,18 @@ Taint = dict[str, str]
 #: The field manager for nodes, separate from the one for ApplySets so that their fields do not mix.
 MANAGER = "holdfast-nodes"
 #: Annotation that lists the managed taints. The taint list is atomic (`listType=atomic`), so managedFields cannot.
-_OURS = "platform.holdfast/taints"
+_MANAGED_TAINTS = "platform.holdfast/taints"
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 #: Attempts per node when a concurrent write causes a conflict.
 _TRIES = 5
 
 
-class Absent(Failed):
+class NodeNotFoundError(Failed):
     """The node does not exist in the cluster."""
 
 
 @dataclass(frozen=True)
-class Wanted:
+class NodeSpec:
     """The declared labels, annotations and taints of a node."""
 
     labels: Mapping[str, str] = field(default_factory=dict)
@@ -40,13 +40,13 @@ class Wanted:
     taints: Sequence[Taint] = ()
 
 
-def parse(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, Wanted]:
+def parse(declared: Mapping[str, Mapping[str, Any]]) -> dict[str, NodeSpec]:
     """Parse the declarations by node. Raises Failed listing every problem with its node, key and fix."""
     problems = [problem for name, node in declared.items() for problem in _problems(f"nodes.{name}", node)]
     if problems:
         raise Failed("; ".join(problems))
     return {
-        name: Wanted(
+        name: NodeSpec(
             node.get("labels") or {},
             node.get("annotations") or {},
             [_taint(taint) for taint in node.get("taints") or []],
@@ -87,18 +87,20 @@ def _taint(declared: Mapping[str, Any]) -> Taint:
     return {key: declared[key] for key in ("key", "value", "effect") if declared.get(key)}
 
 
-def _pair(taint: Mapping[str, str]) -> tuple[str, str]:
+def _taint_id(taint: Mapping[str, str]) -> tuple[str, str]:
     """Return the identity of a taint. The API allows each effect once per key."""
     return taint["key"], taint["effect"]
 
 
-def taints(live: Mapping[str, Any], wanted: Wanted) -> list[Taint]:
+def desired_taints(live: Mapping[str, Any], wanted: NodeSpec) -> list[Taint]:
     """Return the node's desired taints: unmanaged ones in their current order, then the declared ones."""
-    declared = {_pair(taint): taint for taint in wanted.taints}
-    managed = {tuple(pair) for pair in json.loads((live["metadata"].get("annotations") or {}).get(_OURS, "[]"))}
+    declared = {_taint_id(taint): taint for taint in wanted.taints}
+    managed = {
+        tuple(pair) for pair in json.loads((live["metadata"].get("annotations") or {}).get(_MANAGED_TAINTS, "[]"))
+    }
     current = (live.get("spec") or {}).get("taints") or []
-    current_by_id = {_pair(taint): taint for taint in current}
-    kept = [taint for taint in current if _pair(taint) not in declared and _pair(taint) not in managed]
+    current_by_id = {_taint_id(taint): taint for taint in current}
+    kept = [taint for taint in current if _taint_id(taint) not in declared and _taint_id(taint) not in managed]
     # An existing taint with the same key, effect and value keeps its timestamp, even if someone else set it.
     own = [
         current_by_id[pair]
@@ -109,30 +111,30 @@ def taints(live: Mapping[str, Any], wanted: Wanted) -> list[Taint]:
     return [*kept, *own]
 
 
-def taints_patch(live: Mapping[str, Any], wanted: Wanted) -> Object | None:
+def taints_patch(live: Mapping[str, Any], wanted: NodeSpec) -> Object | None:
     """Return one patch that sets the taints and records the managed ones; None if nothing needs to change.
 
     The patch includes the node's resourceVersion, so the API rejects it after a concurrent write.
     """
     metadata = live["metadata"]
-    managed = json.dumps(sorted(_pair(taint) for taint in wanted.taints)) if wanted.taints else None
-    desired = taints(live, wanted)
+    managed = json.dumps(sorted(_taint_id(taint) for taint in wanted.taints)) if wanted.taints else None
+    desired = desired_taints(live, wanted)
     if desired == ((live.get("spec") or {}).get("taints") or []) and managed == (metadata.get("annotations") or {}).get(
-        _OURS
+        _MANAGED_TAINTS
     ):
         return None
-    patch_metadata = {"resourceVersion": metadata["resourceVersion"], "annotations": {_OURS: managed}}
+    patch_metadata = {"resourceVersion": metadata["resourceVersion"], "annotations": {_MANAGED_TAINTS: managed}}
     return {"metadata": patch_metadata, "spec": {"taints": desired or None}}
 
 
-def manifest(live: Mapping[str, Any], wanted: Wanted) -> Object:
+def manifest(live: Mapping[str, Any], wanted: NodeSpec) -> Object:
     """Return the manifest that applies labels and annotations. The UID prevents it from creating a missing node."""
     metadata = {name: live["metadata"][name] for name in ("name", "uid")}
     declared = {"labels": dict(wanted.labels), "annotations": dict(wanted.annotations)}
     return {"apiVersion": "v1", "kind": "Node", "metadata": {**metadata, **declared}}
 
 
-def owned(live: Mapping[str, Any], part: str) -> set[str]:
+def owned_keys(live: Mapping[str, Any], part: str) -> set[str]:
     """Return the labels or annotations that this module applied earlier, according to managedFields.
 
     Source: https://kubernetes.io/docs/reference/using-api/server-side-apply/#managers
@@ -145,11 +147,11 @@ def owned(live: Mapping[str, Any], part: str) -> set[str]:
     return names
 
 
-def shown(node: Mapping[str, Any], live: Mapping[str, Any], wanted: Wanted) -> Object:
+def managed_view(node: Mapping[str, Any], live: Mapping[str, Any], wanted: NodeSpec) -> Object:
     """Return the parts of a node that this module manages, ignoring what others write concurrently."""
 
     def part(name: str, declared: Mapping[str, str]) -> dict[str, str]:
-        managed = owned(live, name) | set(declared)
+        managed = owned_keys(live, name) | set(declared)
         return {key: value for key, value in (node["metadata"].get(name) or {}).items() if key in managed}
 
     return {
@@ -159,26 +161,26 @@ def shown(node: Mapping[str, Any], live: Mapping[str, Any], wanted: Wanted) -> O
     }
 
 
-def reconcile(client: Client, name: str, wanted: Wanted, *, check: bool) -> tuple[Object, Object]:
+def reconcile(client: Client, name: str, wanted: NodeSpec, *, check: bool) -> tuple[Object, Object]:
     """Reconcile one node and return its state before and after. Raises NodeNotFoundError and Failed."""
     tries = _TRIES
     while True:
         live = client.get(f"/api/v1/nodes/{name}")
         if live is None:
-            raise Absent(f"{name}: no such node in the cluster")
+            raise NodeNotFoundError(f"{name}: no such node in the cluster")
         try:
-            return shown(live, live, wanted), _written(client, live, wanted, check=check)
-        except Refused as error:
+            return managed_view(live, live, wanted), _patch_node(client, live, wanted, check=check)
+        except ApiError as error:
             tries -= 1
             if error.status != http.client.CONFLICT or not tries:
                 raise Failed(f"{name}: {error}") from error
 
 
-def _written(client: Client, live: Mapping[str, Any], wanted: Wanted, *, check: bool) -> Object:
+def _patch_node(client: Client, live: Mapping[str, Any], wanted: NodeSpec, *, check: bool) -> Object:
     path = f"/api/v1/nodes/{live['metadata']['name']}"
     query = {"fieldManager": MANAGER, **({"dryRun": "All"} if check else {})}
     patch = taints_patch(live, wanted)
     if patch:
         client.request("PATCH", path, patch, kube.MERGE, **query)
     after = client.request("PATCH", path, manifest(live, wanted), kube.APPLY, force="true", **query)
-    return {**shown(after, live, wanted), "taints": taints(live, wanted)}
+    return {**managed_view(after, live, wanted), "taints": desired_taints(live, wanted)}

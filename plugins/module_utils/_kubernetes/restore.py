@@ -31,41 +31,47 @@ _COMMAND = re.compile(r"(?m)^( *)- etcd\n")
 _KEY = re.compile(r"(?m)^ *- \{name: (key-[0-9a-f]+), secret: (\S+)\}$")
 
 
-def lay_out(kubeadm: kubernetes_kubeadm.Kubeadm, members: Mapping[str, str]) -> None:
+def prepare_control_plane(kubeadm: kubernetes_kubeadm.Kubeadm, members: Mapping[str, str]) -> None:
     """Set up a control plane on an empty host, with all pods stopped, ready to be restored from a backup.
 
     The node joins no cluster until `finalize_control_plane`. Bootstrapping an empty cluster to restore into would
     delete the pods on all workers. members: etcd peer URLs by name. Idempotent. Raises Failed.
     """
-    durable.write(kubernetes_kubeadm.BEGUN, f"{kubernetes_kubeadm.RESTORE}\n")
+    durable.write(kubernetes_kubeadm.IN_PROGRESS_MARKER, f"{kubernetes_kubeadm.RESTORE}\n")
     for phase in (("certs", "all"), ("kubelet-start",), ("kubeconfig", "all")):
         kubeadm("init", "phase", *phase)
-    manifests = static.wanted(kubeadm)
+    manifests = static.desired_manifests(kubeadm)
     initial_cluster = ",".join(f"{name}={url}" for name, url in sorted(members.items()))
     # Without data, such a member refuses to start instead of bootstrapping a new cluster.
     initial_flags = f"    - --initial-cluster={initial_cluster}\n    - --initial-cluster-state=existing\n"
-    manifests["etcd"] = static.begun_with(manifests["etcd"], initial_flags)
-    static.ASIDE.mkdir(mode=0o700, exist_ok=True)
+    manifests["etcd"] = static.with_initial_cluster(manifests["etcd"], initial_flags)
+    static.STOPPED_MANIFESTS.mkdir(mode=0o700, exist_ok=True)
     for pod, manifest in manifests.items():
-        durable.write(static.ASIDE / f"{pod}.yaml", manifest, 0o600)
+        durable.write(static.STOPPED_MANIFESTS / f"{pod}.yaml", manifest, 0o600)
 
 
-def take_part(kubeadm: kubernetes_kubeadm.Kubeadm, name: str, seconds: float) -> None:
+def finalize_control_plane(kubeadm: kubernetes_kubeadm.Kubeadm, name: str, seconds: float) -> None:
     """Register a newly set up control plane node with the cluster, once its API server is ready. Raises Failed."""
-    kube_member.registered(name, seconds)
+    kube_member.wait_until_registered(name, seconds)
     kubeadm("init", "phase", "mark-control-plane")
     kubeadm("init", "phase", "kubelet-finalize", "all")
-    kubernetes_kubeadm.BEGUN.unlink()
+    kubernetes_kubeadm.IN_PROGRESS_MARKER.unlink()
 
 
-def hindrances(copy: Path) -> list[str]:
+def preflight_problems(copy: Path) -> list[str]:
     """Return why the API server could not restart. copy: the encryption configuration saved with the snapshot."""
     reasons = []
-    if not (static.present()["kube-apiserver"] or (static.ASIDE / "kube-apiserver.yaml").is_file()):
+    if not (
+        static.current_manifests()["kube-apiserver"] or (static.STOPPED_MANIFESTS / "kube-apiserver.yaml").is_file()
+    ):
         reasons.append("this host has no API server manifest; deploy the site first")
-    if static.begun() == static.BUSY:
+    if static.read_restart_state() == static.BUSY:
         reasons.append("another run is restarting the control plane on this host; wait for it to finish")
-    if copy.is_file() and keys(copy.read_text(encoding="utf-8")) and not keys(ENCRYPTION.read_text(encoding="utf-8")):
+    if (
+        copy.is_file()
+        and parse_keys(copy.read_text(encoding="utf-8"))
+        and not parse_keys(ENCRYPTION.read_text(encoding="utf-8"))
+    ):
         reasons.append(f"the backup's Secrets are encrypted, but {ENCRYPTION} has no key; deploy the site first")
     return reasons
 
@@ -75,15 +81,15 @@ def swap(plan: restore.Plan) -> None:
     restore.exchange(plan)
 
 
-def check_lost(own: Client, peers: Mapping[str, Client]) -> None:
+def check_sole_survivor(own: Client, peers: Mapping[str, Client]) -> None:
     """Verify that this etcd member is the only survivor, or that its recovery was interrupted.
 
     A split-brain cluster cannot be merged. The local member need not respond: a restarted kubelet waits for the API
     before it starts etcd. Raises Failed.
     """
-    if (static.ASIDE / "kube-apiserver.yaml").exists():
+    if (static.STOPPED_MANIFESTS / "kube-apiserver.yaml").exists():
         return
-    if not static.present()["etcd"]:
+    if not static.current_manifests()["etcd"]:
         raise Failed(
             f"nothing was changed: {kubernetes_kubeadm.MANIFESTS} has no etcd manifest, so this host has nothing to "
             "recover from"
@@ -106,52 +112,54 @@ def _status(member: Client) -> Status | None:
         return None
 
 
-def alone(manifest: str) -> str:
+def with_force_new_cluster(manifest: str) -> str:
     """Return the manifest that makes an etcd member drop all peers at its next start (etcd, "Disaster recovery")."""
     text = _FORCED.sub("", manifest)
     return _COMMAND.sub(lambda match: f"{match[0]}{match[1]}- {_FORCE}\n", text, count=1)
 
 
-def go_on_alone(own: Client, server: str, seconds: float) -> None:
+def force_new_cluster(own: Client, server: str, seconds: float) -> None:
     """Turn this host's etcd member into a single-member cluster, and start the control plane. Raises Failed.
 
     An interrupted recovery is repeated from the start.
     """
-    stopped_manifest = static.ASIDE / "etcd.yaml"
+    stopped_manifest = static.STOPPED_MANIFESTS / "etcd.yaml"
     for forced in (True, False):
         static.stop(["kube-apiserver", "etcd"], seconds, kill=True)
         manifest = _FORCED.sub("", stopped_manifest.read_text(encoding="utf-8"))
-        durable.write(stopped_manifest, alone(manifest) if forced else manifest, 0o600)
+        durable.write(stopped_manifest, with_force_new_cluster(manifest) if forced else manifest, 0o600)
         static.restart("etcd")
         restore.wait(own, seconds)
-    serve(server, seconds)
+    start_api_server(server, seconds)
 
 
-def serve(server: str, seconds: float) -> None:
+def start_api_server(server: str, seconds: float) -> None:
     """Start this host's API server and restart the components that watch it. Raises Failed."""
-    static.put_back()
-    reason = until(lambda: kubernetes_kubeadm.unready(server, kubernetes_kubeadm.PKI / "ca.crt"), seconds, 0.5)
+    static.start_all()
+    reason = until(
+        lambda: kubernetes_kubeadm.api_unready_reason(server, kubernetes_kubeadm.PKI / "ca.crt"), seconds, 0.5
+    )
     if reason:
         raise Failed(f"{server} is not ready after {seconds:g} s: {reason}")
-    renew_watches()
+    restart_watchers()
     static.release()
 
 
-def renew_watches() -> None:
+def restart_watchers() -> None:
     """Restart the components on this host that hold watches on the old history."""
     for pod in ("kube-controller-manager", "kube-scheduler"):
         run(["pkill", "-TERM", "-x", static.PROCESSES[pod]], check=False)
     run(["systemctl", "restart", "kubelet.service"])
 
 
-def keys(text: str) -> dict[str, str]:
+def parse_keys(text: str) -> dict[str, str]:
     """Return the keys by name from an encryption configuration written by the role."""
     return dict(_KEY.findall(text))
 
 
-def readable(today: str, from_backup: str) -> str:
+def merge_keys(today: str, from_backup: str) -> str:
     """Return the current encryption configuration with the backup's keys appended, so its Secrets can be read."""
-    current_keys, backup_keys = keys(today), keys(from_backup)
+    current_keys, backup_keys = parse_keys(today), parse_keys(from_backup)
     missing = [name for name in backup_keys if name not in current_keys]
     if not missing:
         return today
@@ -161,12 +169,12 @@ def readable(today: str, from_backup: str) -> str:
     return today[: last.end()] + added + today[last.end() :]
 
 
-def take_keys(copy: Path) -> bool:
+def import_backup_keys(copy: Path) -> bool:
     """Add the backup's encryption keys to the API server's configuration, and return whether any were missing."""
     if not copy.is_file():
         return False
     current = ENCRYPTION.read_text(encoding="utf-8")
-    text = readable(current, copy.read_text(encoding="utf-8"))
+    text = merge_keys(current, copy.read_text(encoding="utf-8"))
     if text == current:
         return False
     durable.write(ENCRYPTION, text, 0o600)

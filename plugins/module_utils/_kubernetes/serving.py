@@ -18,18 +18,18 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import Ask, Object
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import Object, Requester
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client
 
 #: The declared names and addresses of each node, installed on control plane nodes.
-DECLARED = Path("/etc/holdfast/kubernetes/nodes.json")
+DECLARED_NODES = Path("/etc/holdfast/kubernetes/nodes.json")
 
 #: Timeout in seconds for a TLS handshake with a kubelet, and the number of concurrent probes.
-_PATIENCE, _AT_ONCE = 3.0, 32
+_HANDSHAKE_TIMEOUT, _CONCURRENCY = 3.0, 32
 
 
 @dataclass(frozen=True)
-class Look:
+class ProbeResults:
     """Kubelet probe results by node. lacking: certificate problems; silent: why a kubelet is unreachable."""
 
     lacking: Mapping[str, str] = field(default_factory=dict)
@@ -37,23 +37,23 @@ class Look:
 
 
 @dataclass(frozen=True)
-class Settled:
+class ApprovalResult:
     """The nodes whose CSRs were approved, the reason for each pending CSR, and the last probe results."""
 
     approved: list[str]
     left: dict[str, str]
-    look: Look
+    look: ProbeResults
 
 
-def settle(
-    ask: Ask,
-    look: Callable[[], Look],
+def approve_and_wait(
+    ask: Requester,
+    look: Callable[[], ProbeResults],
     identities: Mapping[str, Iterable[str]],
     seconds: float,
     *,
     check: bool = False,
     clock: Clock = REAL,
-) -> Settled:
+) -> ApprovalResult:
     """Approve valid CSRs until every reachable kubelet has a trusted certificate, or the timeout expires.
 
     Kubelets request a certificate within seconds of starting. Unreachable kubelets are not waited for.
@@ -65,36 +65,36 @@ def settle(
         approved.update(new)
         results = look()
         if check or not results.lacking or clock.now() >= deadline:
-            return Settled(sorted(approved), pending, results)
+            return ApprovalResult(sorted(approved), pending, results)
         clock.sleep(1)
 
 
-def insist(client: Client, authorities: str, names: Iterable[str], seconds: float) -> None:
+def require_certificates(client: Client, authorities: str, names: Iterable[str], seconds: float) -> None:
     """Approve serving CSRs until all these kubelets serve a certificate signed by one of these CAs (PEM).
 
     Runs on a control plane node and uses its list of declared nodes. Raises Failed, also for unreachable kubelets.
     """
     paths = [f"/api/v1/nodes/{name}" for name in names]
-    declared = json.loads(DECLARED.read_text(encoding="utf-8"))
+    declared = json.loads(DECLARED_NODES.read_text(encoding="utf-8"))
 
-    def probe_all() -> Look:
-        results = look([node for path in paths if (node := client.get(path))], authorities)
-        return Look({**results.lacking, **results.silent})
+    def probe_all() -> ProbeResults:
+        results = probe_kubelets([node for path in paths if (node := client.get(path))], authorities)
+        return ProbeResults({**results.lacking, **results.silent})
 
-    result = settle(by_client(client), probe_all, declared, seconds)
+    result = approve_and_wait(client_requester(client), probe_all, declared, seconds)
     if result.look.lacking:
         reasons = [f"{name}: {reason}" for name, reason in sorted(result.look.lacking.items())]
         pending = [f"CSR {name} is pending: {reason}" for name, reason in result.left.items()]
         raise Failed(f"kubelets do not serve a trusted certificate after {seconds:g} s: {'; '.join(reasons + pending)}")
 
 
-def by_client(client: Client) -> Ask:
+def client_requester(client: Client) -> Requester:
     """Return a function that sends the approver's requests through an API client."""
 
     def send(method: str, path: str, body: Any) -> Object | None:
         try:
             return client.request(method, path, body)
-        except Refused as error:
+        except ApiError as error:
             if error.status in (http.client.CONFLICT, http.client.NOT_FOUND):
                 return None
             raise
@@ -110,24 +110,24 @@ def endpoint(node: Mapping[str, Any]) -> tuple[str, int] | None:
     return (addresses[0], port) if addresses else None
 
 
-def look(nodes: Iterable[Mapping[str, Any]], ca: str) -> Look:
+def probe_kubelets(nodes: Iterable[Mapping[str, Any]], ca: str) -> ProbeResults:
     """Probe the kubelets of these Node objects. ca: the CA bundle in PEM."""
     context = ssl.create_default_context(cadata=ca)
     node_list = list(nodes)
-    with ThreadPoolExecutor(_AT_ONCE) as pool:
-        results = list(pool.map(lambda node: _answer(endpoint(node), context), node_list))
+    with ThreadPoolExecutor(_CONCURRENCY) as pool:
+        results = list(pool.map(lambda node: _probe_kubelet(endpoint(node), context), node_list))
     names = [node["metadata"]["name"] for node in node_list]
     untrusted = {name: reason for name, (reachable, reason) in zip(names, results) if reachable and reason}
     unreachable = {name: reason for name, (reachable, reason) in zip(names, results) if not reachable}
-    return Look(untrusted, unreachable)
+    return ProbeResults(untrusted, unreachable)
 
 
-def _answer(place: tuple[str, int] | None, context: ssl.SSLContext) -> tuple[bool, str]:
+def _probe_kubelet(place: tuple[str, int] | None, context: ssl.SSLContext) -> tuple[bool, str]:
     """Return whether a kubelet is reachable, and why its certificate is not trusted."""
     if place is None:
         return False, "the node has not reported its address yet"
     try:
-        with socket.create_connection(place, timeout=_PATIENCE) as connection:
+        with socket.create_connection(place, timeout=_HANDSHAKE_TIMEOUT) as connection:
             try:
                 with context.wrap_socket(connection, server_hostname=place[0]):
                     return True, ""

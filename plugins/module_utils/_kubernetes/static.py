@@ -17,16 +17,16 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import alone
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import host_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     Client,
     Object,
-    Unreachable,
-    moment,
-    unready,
+    UnreachableError,
+    not_ready_reason,
+    parse_timestamp,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import (
     KUBERNETES,
@@ -42,26 +42,26 @@ PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 PROCESSES = {pod: pod[:15] for pod in PODS}
 
 #: Holds the manifests of stopped pods.
-ASIDE = STOPPED
+STOPPED_MANIFESTS = STOPPED
 
 #: The systemd unit that runs the pods.
 KUBELET = "kubelet.service"
 
 #: Exists while static pods restart. The process that restarts them holds a lock on it, released when it exits.
-BEGINNING = KUBERNETES / "holdfast-beginning"
-BUSY, CUT_OFF = "busy", "cut off"
+RESTART_MARKER = KUBERNETES / "holdfast-beginning"
+BUSY, INTERRUPTED = "busy", "cut off"
 
 #: Flags that etcd reads only at its first start, and whose values kubeadm knows only then.
-_FIRST = re.compile(r"(?m)^ *- --initial-cluster(?:-state)?=.*\n")
+_INITIAL_CLUSTER_FLAGS = re.compile(r"(?m)^ *- --initial-cluster(?:-state)?=.*\n")
 
 _IMAGE = re.compile(r"(?m)^ *image: (\S+)$")
 #: Seconds after which a restarted kubelet has synced its pods; it does so every ten seconds.
-_QUIET = 20
+_STABLE_SECONDS = 20
 
 _POD = "/api/v1/namespaces/kube-system/pods"
 
 
-def wanted(kubeadm: Kubeadm) -> dict[str, str]:
+def desired_manifests(kubeadm: Kubeadm) -> dict[str, str]:
     """Return the manifests that kubeadm would write on this host, by pod. Raises Failed."""
     with tempfile.TemporaryDirectory(prefix="holdfast-kubeadm-") as directory:
         env = {"KUBEADM_INIT_DRYRUN_DIR": directory}
@@ -70,7 +70,7 @@ def wanted(kubeadm: Kubeadm) -> dict[str, str]:
         return {pod: Path(directory, f"{pod}.yaml").read_text(encoding="utf-8") for pod in PODS}
 
 
-def present() -> dict[str, str]:
+def current_manifests() -> dict[str, str]:
     """Return the current manifests by pod; empty for a missing one."""
     files = {pod: MANIFESTS / f"{pod}.yaml" for pod in PODS}
     return {pod: file.read_text(encoding="utf-8") if file.is_file() else "" for pod, file in files.items()}
@@ -87,19 +87,23 @@ def tag(manifest: str) -> str:
     return image(manifest).rpartition(":")[2]
 
 
-def begun_with(manifest: str, first: str) -> str:
+def with_initial_cluster(manifest: str, first: str) -> str:
     """Return an etcd manifest with its initial cluster flags replaced by the given lines, one flag per line."""
-    match = _FIRST.search(manifest)
-    return manifest[: match.start()] + first + _FIRST.sub("", manifest[match.start() :]) if match else manifest
+    match = _INITIAL_CLUSTER_FLAGS.search(manifest)
+    return (
+        manifest[: match.start()] + first + _INITIAL_CLUSTER_FLAGS.sub("", manifest[match.start() :])
+        if match
+        else manifest
+    )
 
 
-def changes(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
+def changed_manifests(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
     """Return the manifests that must be written, by pod. etcd keeps its existing initial cluster flags."""
     changed = {}
     for pod in PODS:
         text = after[pod]
         if pod == "etcd" and before[pod]:
-            text = begun_with(text, "".join(_FIRST.findall(before[pod])))
+            text = with_initial_cluster(text, "".join(_INITIAL_CLUSTER_FLAGS.findall(before[pod])))
         if text != before[pod]:
             changed[pod] = text
     return changed
@@ -115,14 +119,14 @@ def stop(pods: Sequence[str], seconds: float, *, kill: bool = False) -> None:
     had cached. No other run may start the kubelet or the pods until `release`.
     """
     if kill:
-        alone.hold("kubernetes", [KUBELET])
-        BEGINNING.touch()
+        host_lock.hold("kubernetes", [KUBELET])
+        RESTART_MARKER.touch()
         run(["systemctl", "stop", KUBELET])
-    ASIDE.mkdir(mode=0o700, exist_ok=True)
+    STOPPED_MANIFESTS.mkdir(mode=0o700, exist_ok=True)
     for pod in pods:
         manifest = MANIFESTS / f"{pod}.yaml"
         if manifest.exists():
-            manifest.replace(ASIDE / manifest.name)
+            manifest.replace(STOPPED_MANIFESTS / manifest.name)
 
     def running() -> list[str]:
         pids_by_pod = {pod: processes(pod) for pod in pods}
@@ -151,7 +155,7 @@ def _read(file: Path) -> str:
 
 def start(pod: str) -> None:
     """Move a pod's manifest back into place."""
-    manifest = ASIDE / f"{pod}.yaml"
+    manifest = STOPPED_MANIFESTS / f"{pod}.yaml"
     if manifest.exists():
         manifest.replace(MANIFESTS / manifest.name)
 
@@ -164,42 +168,42 @@ def restart(pod: str) -> None:
 
 def release() -> None:
     """Allow other runs to manage the static pods again, after `stop` with `kill`."""
-    BEGINNING.unlink(missing_ok=True)
-    alone.release([KUBELET])
+    RESTART_MARKER.unlink(missing_ok=True)
+    host_lock.release([KUBELET])
 
 
-def put_back() -> None:
+def start_all() -> None:
     """Move the manifests of all stopped pods back into place."""
     for pod in PODS:
         start(pod)
 
 
 @contextmanager
-def beginning() -> Iterator[None]:
+def restarting() -> Iterator[None]:
     """Mark static pods as restarting for the duration of the context."""
-    with BEGINNING.open("w", encoding="utf-8") as file:
+    with RESTART_MARKER.open("w", encoding="utf-8") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         try:
             yield
-        except Undone:
-            BEGINNING.unlink()
+        except RolledBackError:
+            RESTART_MARKER.unlink()
             raise
-        BEGINNING.unlink()
+        RESTART_MARKER.unlink()
 
 
-def begun() -> str:
+def read_restart_state() -> str:
     """Return BUSY while a run is restarting static pods, INTERRUPTED if that run was killed, and otherwise empty."""
     try:
-        with BEGINNING.open(encoding="utf-8") as file:
+        with RESTART_MARKER.open(encoding="utf-8") as file:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except FileNotFoundError:
         return ""
     except BlockingIOError:
         return BUSY
-    return CUT_OFF
+    return INTERRUPTED
 
 
-class Undone(Failed):
+class RolledBackError(Failed):
     """Pods did not become ready with the new manifests; the previous ones were restored and are ready."""
 
 
@@ -213,29 +217,29 @@ class Pods:
     def _pod(self, pod: str) -> Object | None:
         return self.client.get(f"{_POD}/{pod}-{self.node}")
 
-    def renew(self, manifests: Mapping[str, str], seconds: float) -> None:
+    def restart_or_roll_back(self, manifests: Mapping[str, str], seconds: float) -> None:
         """Restart pods with these manifests and wait until they are ready.
 
         On failure, rolls back to the previous manifests and raises RolledBackError, or Failed if that fails too.
         """
-        before = present()
+        before = current_manifests()
         try:
-            self._begin(manifests, seconds)
+            self._restart(manifests, seconds)
         except Failed as failure:
-            previous = earlier(before, present())
+            previous = rollback_manifests(before, current_manifests())
             if not previous:
                 raise
             try:
-                self._begin(previous, seconds)
+                self._restart(previous, seconds)
             except Failed as rollback_failure:
                 raise Failed(
                     f"{failure}\nThe rollback to the previous manifests also failed: {rollback_failure}"
                 ) from failure
-            raise Undone(
+            raise RolledBackError(
                 f"{failure}\nRolled back to the previous manifests, now ready: {', '.join(previous)}"
             ) from failure
 
-    def _begin(self, manifests: Mapping[str, str], seconds: float) -> None:
+    def _restart(self, manifests: Mapping[str, str], seconds: float) -> None:
         """Restart pods with these manifests, all at once, and wait until they are ready. Raises Failed.
 
         The API server stops before etcd. Otherwise it would wait for etcd, and the kubelet for the API server: 30
@@ -248,13 +252,13 @@ class Pods:
             stop(others, seconds)
             stopped_at = time.time()
             for pod, manifest in manifests.items():
-                durable.write(ASIDE / f"{pod}.yaml", manifest, 0o600)
+                durable.write(STOPPED_MANIFESTS / f"{pod}.yaml", manifest, 0o600)
         finally:
-            put_back()
+            start_all()
         for pod in first + others:
-            self._wait(pod, lambda live: trouble(live) or older(live, stopped_at), seconds)
+            self._wait(pod, lambda live: pod_problem(live) or not_restarted_since(live, stopped_at), seconds)
 
-    def settle(self, seconds: float) -> None:
+    def wait_until_stable(self, seconds: float) -> None:
         """Wait until all pods are ready and none has restarted for a while. Raises Failed.
 
         A kubelet of a different version may treat a pod as changed and recreate it, a few seconds after starting.
@@ -265,11 +269,11 @@ class Pods:
         def poll() -> str:
             nonlocal seen, since
             pods = {pod: self._pod(pod) for pod in PODS}
-            begun = [(_hash(pod), str(_began(pod))) for pod in pods.values()]
+            begun = [(_hash(pod), str(_started_at(pod))) for pod in pods.values()]
             if begun != seen:
                 seen, since = begun, self.clock.now()
-            problems = [f"{pod}: {reason}" for pod, live in pods.items() if (reason := trouble(live))]
-            if not problems and self.clock.now() - since < _QUIET:
+            problems = [f"{pod}: {reason}" for pod, live in pods.items() if (reason := pod_problem(live))]
+            if not problems and self.clock.now() - since < _STABLE_SECONDS:
                 return "static pods restarted moments ago"
             return "; ".join(problems)
 
@@ -281,7 +285,7 @@ class Pods:
         def tolerant_poll() -> str:
             try:
                 return poll()
-            except Unreachable as error:  # this is the cluster's only API server
+            except UnreachableError as error:  # this is the cluster's only API server
                 return str(error)
 
         return until(tolerant_poll, seconds, 1, self.clock)
@@ -289,10 +293,10 @@ class Pods:
     def _wait(self, pod: str, check: Callable[[Object | None], str], seconds: float) -> None:
         reason = self._until(lambda: check(self._pod(pod)), seconds)
         if reason:
-            raise Failed(f"{pod} on {self.node} is not ready after {seconds:g} s: {reason}\n{last_words(pod)}")
+            raise Failed(f"{pod} on {self.node} is not ready after {seconds:g} s: {reason}\n{last_log_lines(pod)}")
 
 
-def earlier(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
+def rollback_manifests(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
     """Return the manifests to roll back, by pod. An upgraded etcd is excluded: the old one may not read its data."""
     return {
         pod: text
@@ -306,24 +310,24 @@ def _hash(pod: Object | None) -> str:
     return str((pod or {}).get("metadata", {}).get("annotations", {}).get("kubernetes.io/config.hash", ""))
 
 
-def trouble(pod: Object | None) -> str:
+def pod_problem(pod: Object | None) -> str:
     """Return why a static pod is not ready; empty if it is."""
-    return "the kubelet has not started it" if pod is None else unready(pod)
+    return "the kubelet has not started it" if pod is None else not_ready_reason(pod)
 
 
-def _began(pod: Object | None) -> float:
+def _started_at(pod: Object | None) -> float:
     """Return the start time of a pod's newest container, in whole seconds of Unix time."""
     containers = (pod or {}).get("status", {}).get("containerStatuses", ())
     running = [entry.get("state", {}).get("running", {}) for entry in containers]
-    return max((moment(entry["startedAt"]) for entry in running if "startedAt" in entry), default=0)
+    return max((parse_timestamp(entry["startedAt"]) for entry in running if "startedAt" in entry), default=0)
 
 
-def older(pod: Object | None, than: float) -> str:
+def not_restarted_since(pod: Object | None, than: float) -> str:
     """Return a reason if the pod has not restarted since the Unix time `than`; empty if it has."""
-    return "" if _began(pod) + 1 >= than else "the kubelet has not restarted it"
+    return "" if _started_at(pod) + 1 >= than else "the kubelet has not restarted it"
 
 
-def last_words(pod: str, lines: int = 5) -> str:
+def last_log_lines(pod: str, lines: int = 5) -> str:
     """Return the last log lines of a pod's newest container."""
     logs = sorted(Path("/var/log/containers").glob(f"{pod}-*.log"), key=lambda path: path.stat().st_mtime)
     return run(["tail", "-n", str(lines), str(logs[-1])], check=False).out if logs else ""

@@ -18,7 +18,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 def report(guard: Mapping[str, Any], service: str) -> Report:
     """Report the node's status. Leadership comes from etcd, which keeps serving even if the API server is down."""
     status = etcd.report(guard, service)
-    unready = member.ask(member.Ready(f"{guard['servers'][guard['name']]}/readyz", ca=CA))
+    unready = member.probe(member.Ready(f"{guard['servers'][guard['name']]}/readyz", ca=CA))
     return replace(status, serving=False, problems=[*status.problems, f"API server: {unready}"]) if unready else status
 
 

@@ -23,13 +23,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 
 PODS = Path("/var/lib/kubelet/pods")
 #: Seconds after which every application has reread its token.
-READ_AGAIN = 90
+REREAD_SECONDS = 90
 _FILES = "*/volumes/kubernetes.io~projected/*/*"
 _JWT = re.compile(r"([\w-]+)\.([\w-]+)\.[\w-]+")
 _PEM = re.compile(r"-----BEGIN PUBLIC KEY-----([^-]+)-----END PUBLIC KEY-----")
 
 
-def identity(public: str) -> str:
+def key_id(public: str) -> str:
     """Return the key ID in tokens signed by a key: the hash of its DER form (kubernetes/pkg/serviceaccount/jwt.go).
 
     public: PEM. Raises Failed.
@@ -41,7 +41,7 @@ def identity(public: str) -> str:
     return base64.urlsafe_b64encode(digest).rstrip(b"=").decode()
 
 
-def signer(token: str) -> str:
+def signing_key_id(token: str) -> str:
     """Return the ID of the key that signed a service account token; empty for any other input."""
     parts = _JWT.fullmatch(token.strip())
     if not parts:
@@ -59,20 +59,20 @@ def _files(root: Path) -> Iterator[tuple[Path, str]]:
     for path in root.glob(_FILES):
         try:
             if path.is_file() and path.stat().st_size < 1 << 14:
-                yield path, signer(path.read_text(encoding="utf-8", errors="replace"))
+                yield path, signing_key_id(path.read_text(encoding="utf-8", errors="replace"))
         except OSError:  # the pod was removed in the meantime
             continue
 
 
-def held(old: Iterable[str], root: Path = PODS) -> list[str]:
+def pods_with_old_tokens(old: Iterable[str], root: Path = PODS) -> list[str]:
     """Return the UIDs of pods on this host that have a token signed by one of these keys."""
     old_ids = set(old)
     return sorted({path.relative_to(root).parts[0] for path, key in _files(root) if key in old_ids})
 
 
-def ask(old: Iterable[str], *, check: bool) -> bool:
+def refresh(old: Iterable[str], *, check: bool) -> bool:
     """Restart the kubelet to fetch new tokens if any pod has an old one, and return whether any did."""
-    needs_refresh = bool(held(old))
+    needs_refresh = bool(pods_with_old_tokens(old))
     if needs_refresh and not check:
         run(["systemctl", "restart", "kubelet.service"])
     return needs_refresh
@@ -83,11 +83,11 @@ def wait(old: Iterable[str], seconds: float, root: Path = PODS, clock: Clock = R
     old_ids = list(old)
 
     def poll() -> str:
-        pods = held(old_ids, root)
+        pods = pods_with_old_tokens(old_ids, root)
         if pods:
             return f"pods {', '.join(pods)} still have tokens signed by the old key"
         newest = max((path.stat().st_mtime for path, key in _files(root) if key), default=0.0)
-        return "applications may not have read their new tokens yet" if time.time() - newest < READ_AGAIN else ""
+        return "applications may not have read their new tokens yet" if time.time() - newest < REREAD_SECONDS else ""
 
     reason = until(poll, seconds, 2, clock)
     if reason:
@@ -105,7 +105,7 @@ def reissue(client: Client, old: Iterable[str], seconds: float, *, check: bool) 
         paths = []
         for secret in client.items("/api/v1/secrets", **query):
             token = base64.b64decode((secret.get("data") or {}).get("token", "")).decode(errors="replace")
-            if not token or signer(token) in old_ids:
+            if not token or signing_key_id(token) in old_ids:
                 paths.append(f"{secret['metadata']['namespace']}/secrets/{secret['metadata']['name']}")
         return paths
 

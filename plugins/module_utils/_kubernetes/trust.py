@@ -49,51 +49,51 @@ _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE
 _EMBEDDED = re.compile(r"(?m)^( *certificate-authority-data: )(.*)$")
 
 
-def blocks(authorities: str) -> list[str]:
+def split_pem(authorities: str) -> list[str]:
     """Split a PEM bundle into its certificates."""
     return _CERTIFICATE.findall(authorities)
 
 
-def signer(authorities: str) -> str:
+def signing_ca(authorities: str) -> str:
     """Return the signing CA, the first in a PEM bundle. Raises Failed if the bundle is empty."""
-    certificates = blocks(authorities)
+    certificates = split_pem(authorities)
     if not certificates:
         raise Failed("a CA certificate must be in PEM format, with BEGIN CERTIFICATE")
     return certificates[0] + "\n"
 
 
-def signed(leaf: Path, authorities: str) -> bool:
+def is_signed_by(leaf: Path, authorities: str) -> bool:
     """Return whether the signing CA issued the certificate in this file, ignoring expiry."""
     argv = ["openssl", "verify", "-no-CApath", "-no-CAstore", "-no_check_time", "-CAfile", "/dev/stdin", str(leaf)]
-    return run(argv, stdin=signer(authorities), check=False).status == 0
+    return run(argv, stdin=signing_ca(authorities), check=False).status == 0
 
 
-def outdated() -> list[str]:
+def outdated_certificates() -> list[str]:
     """Return this control plane node's certificates that were not issued by the current signing CA."""
-    return [leaf.stem for file, leaf in LEAVES.items() if not signed(leaf, file.read_text(encoding="utf-8"))]
+    return [leaf.stem for file, leaf in LEAVES.items() if not is_signed_by(leaf, file.read_text(encoding="utf-8"))]
 
 
-def alike(bundle: str, other: str) -> bool:
+def same_cas(bundle: str, other: str) -> bool:
     """Return whether two PEM bundles contain the same CAs. Order does not affect trust."""
-    return set(blocks(bundle)) == set(blocks(other))
+    return set(split_pem(bundle)) == set(split_pem(other))
 
 
-def embedded(kubeconfig: str, authorities: str) -> str:
+def with_ca_bundle(kubeconfig: str, authorities: str) -> str:
     """Return the kubeconfig text with this CA bundle embedded."""
 
     def line(match: re.Match[str]) -> str:
-        same = alike(base64.b64decode(match[2]).decode(), authorities)
+        same = same_cas(base64.b64decode(match[2]).decode(), authorities)
         return match[0] if same else match[1] + base64.b64encode(authorities.encode()).decode()
 
     return _EMBEDDED.sub(line, kubeconfig)
 
 
-def embed(kubeconfigs: Iterable[Path], authorities: str, *, check: bool = False) -> list[str]:
+def embed_ca_bundle(kubeconfigs: Iterable[Path], authorities: str, *, check: bool = False) -> list[str]:
     """Embed this CA bundle in the kubeconfigs that exist, and return the names of those that changed."""
     changed = []
     for path in kubeconfigs:
         before = path.read_text(encoding="utf-8") if path.is_file() else ""
-        after = embedded(before, authorities)
+        after = with_ca_bundle(before, authorities)
         if after != before:
             changed.append(path.name)
             if not check:
@@ -101,18 +101,18 @@ def embed(kubeconfigs: Iterable[Path], authorities: str, *, check: bool = False)
     return changed
 
 
-def keep_kubelet(authorities: str, seconds: float, *, check: bool) -> list[str]:
+def reconcile_kubelet(authorities: str, seconds: float, *, check: bool) -> list[str]:
     """Make this node trust the CA bundle, and renew kubelet certificates that the signing CA did not issue.
 
     The kubelet generates its own keys and requests certificates as the node. A control plane node approves the serving
     certificate, see `approve`. Resumes if it was interrupted. Returns the steps. Raises Failed.
     """
-    steps = [f"trust other authorities in {name}" for name in embed([KUBELET], authorities, check=check)]
-    if not CA.is_file() or not alike(CA.read_text(encoding="utf-8"), authorities):
+    steps = [f"trust other authorities in {name}" for name in embed_ca_bundle([KUBELET], authorities, check=check)]
+    if not CA.is_file() or not same_cas(CA.read_text(encoding="utf-8"), authorities):
         steps.append(f"trust other authorities in {CA.name}")
         if not check:
             durable.write(CA, authorities)
-    to_renew = [leaf for leaf in (CLIENT, SERVER) if leaf.exists() and not signed(leaf, authorities)]
+    to_renew = [leaf for leaf in (CLIENT, SERVER) if leaf.exists() and not is_signed_by(leaf, authorities)]
     steps += [f"renew {leaf.stem}" for leaf in to_renew]
     resuming = BOOTSTRAP.exists()
     if check or not (steps or resuming):
@@ -123,7 +123,7 @@ def keep_kubelet(authorities: str, seconds: float, *, check: bool) -> list[str]:
     for leaf in to_renew:
         leaf.unlink()
     run(["systemctl", "restart", "kubelet.service"])
-    if until(lambda: "" if CLIENT.exists() and signed(CLIENT, authorities) else "none", seconds, 0.5):
+    if until(lambda: "" if CLIENT.exists() and is_signed_by(CLIENT, authorities) else "none", seconds, 0.5):
         raise Failed(
             f"the kubelet has no certificate from the signing CA after {seconds:g} s; see journalctl -u kubelet, "
             "and kubectl get csr on a control plane node"

@@ -25,35 +25,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     Client,
     Object,
-    Unreachable,
+    UnreachableError,
+    not_ready_reason,
     read_kubeconfig,
-    unready,
 )
 
 Guarded = Optional[tuple[guard.Adapter, Lock]]
 
 #: Seconds to wait for a newly started API server to respond on a slow machine.
-PATIENCE = 120
+STARTUP_TIMEOUT = 120
 
 _HEALTHZ = "http://127.0.0.1:10248/healthz"
 
 
-def look(client: Client, servers: Sequence[str]) -> kube_version.Look:
+def read_versions(client: Client, servers: Sequence[str]) -> kube_version.ClusterVersions:
     """Read the cluster's versions, waiting for all API servers since an interrupted run may still be restarting one.
 
     servers: the URLs of all API servers. Raises Failed if the API cannot be queried at all.
     """
-    results: list[kube_version.Look] = []
+    results: list[kube_version.ClusterVersions] = []
 
     def unreachable() -> list[str]:
-        results.append(_look(client, servers))
+        results.append(_query_versions(client, servers))
         return [url for url, version in results[-1].servers.items() if not version]
 
-    until(unreachable, PATIENCE, 2)
+    until(unreachable, STARTUP_TIMEOUT, 2)
     return results[-1]
 
 
-def _look(client: Client, servers: Sequence[str]) -> kube_version.Look:
+def _query_versions(client: Client, servers: Sequence[str]) -> kube_version.ClusterVersions:
     nodes = list(client.items("/api/v1/nodes"))
     versions, removed = {}, {}
     for url in servers:
@@ -61,18 +61,18 @@ def _look(client: Client, servers: Sequence[str]) -> kube_version.Look:
         try:
             versions[url] = str(server.request("GET", "/version")["gitVersion"])
             removed.update(kube_version.removed_apis(server.text("/metrics")))
-        except Unreachable:
+        except UnreachableError:
             versions[url] = ""
-    return kube_version.Look(
+    return kube_version.ClusterVersions(
         versions,
         {node["metadata"]["name"]: node["status"]["nodeInfo"]["kubeletVersion"] for node in nodes},
         kubernetes_kubeadm.cluster_version(client),
-        [node["metadata"]["name"] for node in nodes if drain.ours(node)],
+        [node["metadata"]["name"] for node in nodes if drain.is_drained_by_holdfast(node)],
         removed,
     )
 
 
-def program(version: str) -> str:
+def find_kubeadm(version: str) -> str:
     """Return the path of a kubeadm version that is downloaded but not active yet. Raises Failed if it is missing."""
     candidates = sorted((artifact.ROOT / "kubernetes").glob(f"{version.lstrip('v')}-*/kubeadm"))
     if not candidates:
@@ -83,7 +83,7 @@ def program(version: str) -> str:
     return str(candidates[-1])
 
 
-def cluster(kubeadm: kubernetes_kubeadm.Kubeadm) -> None:
+def upgrade_cluster_config(kubeadm: kubernetes_kubeadm.Kubeadm) -> None:
     """Upgrade the resources that kubeadm manages in the cluster, once all API servers are upgraded. Raises Failed.
 
     The version in the configuration is updated last, so it marks this step as complete.
@@ -93,13 +93,13 @@ def cluster(kubeadm: kubernetes_kubeadm.Kubeadm) -> None:
     kubeadm("init", "phase", "upload-config", "kubeadm")
 
 
-def node(name: str, target: str, timeout: float, guarded: Guarded, *, check: bool) -> bool:
+def upgrade_node(name: str, target: str, timeout: float, guarded: Guarded, *, check: bool) -> bool:
     """Upgrade this node's kubelet to the currently linked version, and return whether it was needed. Raises Failed.
 
     A control plane node needs the guard, because a kubelet of another minor version restarts the static pods.
     """
     client = Client(read_kubeconfig(str(kubernetes_kubeadm.KUBELET)))
-    if not lacking(client.get(f"/api/v1/nodes/{name}"), target):
+    if not node_problem(client.get(f"/api/v1/nodes/{name}"), target):
         return False
 
     def restart_kubelet() -> None:
@@ -108,8 +108,8 @@ def node(name: str, target: str, timeout: float, guarded: Guarded, *, check: boo
         run(["systemctl", "restart", "kubelet.service"])
         problem = until(
             lambda: (
-                cluster_member.ask(cluster_member.Ready(_HEALTHZ))
-                or lacking(client.get(f"/api/v1/nodes/{name}"), target)
+                cluster_member.probe(cluster_member.Ready(_HEALTHZ))
+                or node_problem(client.get(f"/api/v1/nodes/{name}"), target)
             ),
             timeout,
             1,
@@ -118,7 +118,7 @@ def node(name: str, target: str, timeout: float, guarded: Guarded, *, check: boo
             raise Failed(f"{name}: {problem}, {timeout:g} s after its kubelet was restarted")
         if guarded:
             # Use admin credentials: a kubelet may not read a pod while it is being recreated.
-            static.Pods(member.api(), name).settle(timeout)
+            static.Pods(member.admin_client(), name).wait_until_stable(timeout)
 
     if not check and guarded:
         guard.stop(*guarded, guard.Stop(name, timeout=timeout), restart_kubelet)
@@ -127,11 +127,11 @@ def node(name: str, target: str, timeout: float, guarded: Guarded, *, check: boo
     return True
 
 
-def lacking(node: Object | None, target: str) -> str:
+def node_problem(node: Object | None, target: str) -> str:
     """Return why a node is not ready at the target version; empty if it is."""
     if node is None:
         return "the node is not registered"
     version = node["status"]["nodeInfo"]["kubeletVersion"]
     if version != target:
         return f"its kubelet reports version {version}"
-    return unready(node)
+    return not_ready_reason(node)

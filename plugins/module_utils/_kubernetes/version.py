@@ -19,7 +19,7 @@ _REMOVED = re.compile(r"(?m)^apiserver_requested_deprecated_apis\{([^}]*)\} 1$")
 
 
 @dataclass(frozen=True)
-class Look:
+class ClusterVersions:
     """The versions in a cluster.
 
     servers: by URL, empty if unreachable; kubelets: by node; cluster: the version in kubeadm's configuration;
@@ -32,16 +32,16 @@ class Look:
     drained: Sequence[str] = ()
     removed: Mapping[str, str] = field(default_factory=dict)
 
-    def nodes_due(self, target: str) -> list[str]:
+    def outdated_nodes(self, target: str) -> list[str]:
         """Return the nodes that need an upgrade to the target version, or whose upgrade was interrupted."""
         return sorted(name for name, version in self.kubelets.items() if version != target or name in self.drained)
 
-    def servers_due(self, target: str) -> list[str]:
+    def outdated_servers(self, target: str) -> list[str]:
         """Return the API servers that need an upgrade to the target version."""
         return sorted(url for url, version in self.servers.items() if version != target)
 
 
-def judge(target: str, look: Look) -> list[str]:
+def upgrade_blockers(target: str, look: ClusterVersions) -> list[str]:
     """Return why the cluster cannot be upgraded to the target version; empty if it can."""
     target_version = parse(target)
     reasons = [f"{url} does not respond" for url, version in look.servers.items() if not version]
@@ -64,7 +64,7 @@ def judge(target: str, look: Look) -> list[str]:
     return reasons
 
 
-def gone(versions: Look, target: str) -> list[str]:
+def apis_removed_by(versions: ClusterVersions, target: str) -> list[str]:
     """Return the APIs in use that the target version no longer serves."""
     target_version = parse(target)[:2]
     return sorted(api for api, release in versions.removed.items() if parse(f"{release}.0")[:2] <= target_version)

@@ -18,7 +18,11 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, insist, read
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
+    Client,
+    read,
+    write_with_retry,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 PREFIX = "holdfast-logs-"
@@ -87,7 +91,7 @@ def enforce(client: Client, keep: Mapping[str, int], max_size: int | None, today
         rest = [index for index in indices if index not in reasons]
         reasons.update(dict.fromkeys(over_limit(rest, max_size, today), "over logs_max_size"))
     for index, reason in reasons.items():
-        insist(client, f"{path(index.name)}?ignore_unavailable=true", "DELETE")
+        write_with_retry(client, f"{path(index.name)}?ignore_unavailable=true", "DELETE")
         print(f"deleted {index.name}: {reason}", flush=True)
     size = sum(index.size for index in indices if index not in reasons)
     if max_size is not None and size > max_size:

@@ -15,7 +15,11 @@ from urllib.parse import urlencode
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.reading import above, moment, shown
+from ansible_collections.holdfast.platform.plugins.module_utils._logs.search import (
+    format_record,
+    levels_from,
+    parse_since,
+)
 
 _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 
@@ -42,7 +46,7 @@ def query(params: Mapping[str, Any]) -> str:
     """
     labels = [f"{key}={_quoted(params[key])}" for key in ("service", "host", "zone") if params[key]]
     if params["level"]:
-        labels.append(f'level=~"{"|".join(above(params["level"]))}"')
+        labels.append(f'level=~"{"|".join(levels_from(params["level"]))}"')
     logql = "{" + ", ".join(labels or ['host=~".+"']) + "}"
     if params["text"]:
         logql += f" |~ {_quoted('(?i)' + re.escape(params['text']))}"
@@ -52,20 +56,20 @@ def query(params: Mapping[str, Any]) -> str:
     return logql
 
 
-def start(since: str, now: float) -> int:
+def start_time(since: str, now: float) -> int:
     """Return the start time in nanoseconds. now: the current time in seconds. Raises Failed."""
-    parsed = moment(since)
+    parsed = parse_since(since)
     if parsed.startswith("now-"):
         return int((now - int(parsed[4:-1]) * _SECONDS[parsed[-1]]) * 1e9)
     return int(datetime.fromisoformat(parsed).timestamp() * 1e9)
 
 
-def read(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]:
+def format_streams(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]:
     """Format the latest log records of a response, oldest first."""
     records = [(int(value[0]), value[1], stream["stream"]) for stream in streams for value in stream["values"]]
     records.sort(key=lambda line: line[0])
     return [
-        shown(
+        format_record(
             {
                 **labels,
                 "@timestamp": datetime.fromtimestamp(at / 1e9, timezone.utc).isoformat(timespec="microseconds"),
@@ -76,7 +80,7 @@ def read(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]:
     ]
 
 
-def _ask(asked: rest.Client, endpoint: str, **options: object) -> Any:
+def _request(asked: rest.Client, endpoint: str, **options: object) -> Any:
     """Query the members in turn until one responds. Raises Failed."""
     try:
         return asked.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", patience=10, timeout=60)[1]["data"][
@@ -86,14 +90,14 @@ def _ask(asked: rest.Client, endpoint: str, **options: object) -> Any:
         raise Failed(str(error)) from error
 
 
-def lines(asked: rest.Client, params: Mapping[str, Any]) -> list[str]:
+def search(asked: rest.Client, params: Mapping[str, Any]) -> list[str]:
     """Return the latest matching log records, oldest first. Raises Failed."""
-    start_ns, limit = start(params["since"], time.time()), params["last"]
-    return read(_ask(asked, "query_range", query=query(params), start=start_ns, limit=limit), limit)
+    start_ns, limit = start_time(params["since"], time.time()), params["last"]
+    return format_streams(_request(asked, "query_range", query=query(params), start=start_ns, limit=limit), limit)
 
 
-def silent(asked: rest.Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
+def silent_hosts(asked: rest.Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
     """Return the hosts that sent no log record, or none with this text, in the last minutes. Raises Failed."""
     contains = f" |= {_quoted(text)} " if text else ""
-    series = _ask(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
+    series = _request(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
     return sorted(set(hosts) - {sample["metric"].get("host") for sample in series})

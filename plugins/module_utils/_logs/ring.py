@@ -64,7 +64,7 @@ class Ring:
                 known = ", ".join(sorted({*states, *self.members}))
                 raise Failed(f"neither the inventory nor the ring has a member {name}. Members: {known}")
             return False
-        running = self._running()
+        running = self._is_running()
         down = [other for other in self.members if other != name and states.get(other) != "ACTIVE"]
         if running and states[name] == "ACTIVE" and down:
             raise Failed(f"refusing to remove {name} while other members are not active: {', '.join(down)}")
@@ -79,12 +79,12 @@ class Ring:
     def _state(self) -> str:
         return self.states().get(self.leaving, "")
 
-    def _running(self) -> bool:
+    def _is_running(self) -> bool:
         if self.leaving not in self.members:
             return False
         try:
             self.client.request(self.members[self.leaving], "/ring")
-        except (rest.AbsentError, rest.FailedError):
+        except (rest.UnreachableError, rest.FailedError):
             return False
         return True
 
@@ -108,6 +108,6 @@ class Ring:
         """Send a request once, and return its error as a suffix for a message."""
         try:
             self.client.request(url, path, method="POST", timeout=30)
-        except (rest.AbsentError, rest.FailedError) as error:
+        except (rest.UnreachableError, rest.FailedError) as error:
             return f" ({error})"
         return ""

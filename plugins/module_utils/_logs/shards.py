@@ -8,7 +8,11 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, insist, read
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
+    Client,
+    read,
+    write_with_retry,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._logs.keeping import Index
 
 #: Index names per request. Elasticsearch accepts a request line of 4 KiB.
@@ -20,10 +24,10 @@ def set_replicas(client: Client, names: Sequence[str], replicas: int) -> None:
     """Set the replica count of existing indices. Raises Failed."""
     for start in range(0, len(names), _BATCH):
         path = f"/{','.join(names[start : start + _BATCH])}/_settings?ignore_unavailable=true"
-        insist(client, path, "PUT", {"index.number_of_replicas": replicas})
+        write_with_retry(client, path, "PUT", {"index.number_of_replicas": replicas})
 
 
-def needed(keep: Mapping[str, int], replicas: int) -> int:
+def required_shards(keep: Mapping[str, int], replicas: int) -> int:
     """Return the shards at full retention. keep: days by tier. Traces have two indices a day, spans and services."""
     return sum((days + 1) * (2 if tier == "traces" else 1) for tier, days in keep.items()) * (1 + replicas)
 
@@ -33,7 +37,7 @@ def capacity(per_node: int, nodes: int, zones: int) -> int:
     return per_node * max(1, nodes - (math.ceil(nodes / zones) if zones > 1 else 0))
 
 
-def shortage(client: Client, indices: Sequence[Index], wanted: int, zones: int) -> str:
+def capacity_warning(client: Client, indices: Sequence[Index], wanted: int, zones: int) -> str:
     """Return a warning if the required shards and those of other indices exceed the limit, or "". Raises Failed."""
     health = read(client, "/_cluster/health")
     settings = read(client, "/_cluster/settings?include_defaults=true&flat_settings=true")

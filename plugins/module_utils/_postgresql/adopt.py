@@ -17,25 +17,25 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import tried
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import preflight
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, recovery
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import spelled
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import normalize_locale
 
 #: Debian's file that controls whether a server starts at boot (pg_createcluster(1)).
-STARTS = "/etc/postgresql/{version}/{name}/start.conf"
+START_CONF = "/etc/postgresql/{version}/{name}/start.conf"
 #: Host-specific settings. They are not carried over, because each member sets its own.
-OWN = re.compile(
+HOST_SPECIFIC = re.compile(
     r"(data_directory|.*_file|port|listen_addresses|unix_socket_.*|ssl.*|cluster_name|log_.*|logging_collector|lc_.*"
     r"|.*_command|primary_.*|archive_mode|stats_temp_directory|dynamic_shared_memory_type)"
 )
 LIBRARIES = "shared_preload_libraries"
 QUOTE = "'"
 
-ASK = """
+FACTS_QUERY = """
 SELECT json_build_object(
   'superuser', (SELECT rolname FROM pg_authid WHERE oid = 10),
   'follows', pg_is_in_recovery(),
@@ -51,7 +51,7 @@ SELECT json_build_object(
 """  # noqa: E501 - SQL
 EXTENSIONS = "SELECT coalesce(json_agg(extname), '[]') FROM pg_extension"
 
-REWIND = (
+REWIND_FUNCTIONS = (
     "pg_ls_dir(text, boolean, boolean)",
     "pg_stat_file(text, boolean)",
     "pg_read_binary_file(text)",
@@ -81,7 +81,7 @@ def parse(listing: str) -> list[Server]:
     return [Server(row[0], row[1], row[3].startswith("online"), Path(row[5].split(" /")[0].strip())) for row in rows]
 
 
-def choose(servers: Sequence[Server], version: str) -> Server:
+def select_server(servers: Sequence[Server], version: str) -> Server:
     """Select the server to adopt: the running one, or the only one. Raises Failed."""
     running = [server for server in servers if server.runs] or list(servers)
     if not running:
@@ -97,32 +97,32 @@ def choose(servers: Sequence[Server], version: str) -> Server:
     return running[0]
 
 
-def ask(server: Server) -> dict[str, Any]:
+def gather_facts(server: Server) -> dict[str, Any]:
     """Query a running server for its facts, including the extensions of all databases. Raises Failed."""
 
     def query_json(database: str, sql: str) -> Any:
         argv = ["psql", "--cluster", f"{server.version}/{server.name}", "-XAtq", "-d", database, "-c", sql]
         return json.loads(run(argv, user="postgres", timeout=60).out)
 
-    facts: dict[str, Any] = query_json("postgres", ASK)
+    facts: dict[str, Any] = query_json("postgres", FACTS_QUERY)
     facts["extensions"] = [name for database in facts["databases"] for name in query_json(database, EXTENSIONS)]
     return facts
 
 
-def lacking(facts: Mapping[str, Any], own: str, members: Mapping[str, Collection[str]]) -> list[str]:
+def missing_dependencies(facts: Mapping[str, Any], own: str, members: Mapping[str, Collection[str]]) -> list[str]:
     """Report members that lack a locale or extension of the server's databases and so could not open them.
 
     members: {host: locales (as spelled by `locale -a`) and extensions}. own: the server's host, which has all of them.
     Databases with other locale providers also need their libc locales (PostgreSQL, postinit.c, CheckMyDatabase).
     """
-    needed = {*map(spelled, facts["locales"]), *facts["extensions"]} & {*members.get(own, ())}
+    needed = {*map(normalize_locale, facts["locales"]), *facts["extensions"]} & {*members.get(own, ())}
     missing = {host: ", ".join(sorted(needed - {*installed})) for host, installed in members.items()}
     summary = "; ".join(f"{host}: {names}" for host, names in missing.items() if names)
     fix = "add the packages to postgresql_packages (locales-all for a locale)"
     return [f"members lack locales or extensions that its databases need ({summary}): {fix}"] if summary else []
 
 
-def reasons(facts: Mapping[str, Any], parameters: Mapping[str, Any]) -> list[str]:
+def adoption_blockers(facts: Mapping[str, Any], parameters: Mapping[str, Any]) -> list[str]:
     """Return the reasons why the server cannot be adopted as is; `parameters` are the cluster's."""
     problems = []
     if facts["follows"]:
@@ -135,8 +135,8 @@ def reasons(facts: Mapping[str, Any], parameters: Mapping[str, Any]) -> list[str
         problems.append(
             f"{facts['prepared']} prepared transaction(s) are pending: commit or roll them back (see pg_prepared_xacts)"
         )
-    libraries = _words(facts["settings"].get(LIBRARIES, ""))
-    declared = _words(str(parameters.get(LIBRARIES, "")))
+    libraries = _split_list(facts["settings"].get(LIBRARIES, ""))
+    declared = _split_list(str(parameters.get(LIBRARIES, "")))
     if not libraries <= declared:  # the data may depend on a library, and replicas need its package
         problems.append(
             f"it preloads {', '.join(sorted(libraries - declared))}. Declare this for the site: postgresql_parameters: "
@@ -145,10 +145,14 @@ def reasons(facts: Mapping[str, Any], parameters: Mapping[str, Any]) -> list[str
     return problems
 
 
-def kept(settings: Mapping[str, str], parameters: Mapping[str, Any]) -> dict[str, str]:
+def inherited_settings(settings: Mapping[str, str], parameters: Mapping[str, Any]) -> dict[str, str]:
     """Return the server settings that the cluster inherits: those that the site does not declare in `parameters`."""
     declared = {name.lower() for name in parameters} | {LIBRARIES}
-    return {name: value for name, value in settings.items() if name.lower() not in declared and not OWN.fullmatch(name)}
+    return {
+        name: value
+        for name, value in settings.items()
+        if name.lower() not in declared and not HOST_SPECIFIC.fullmatch(name)
+    }
 
 
 def configuration(settings: Mapping[str, str]) -> str:
@@ -158,7 +162,7 @@ def configuration(settings: Mapping[str, str]) -> str:
     return head + "".join(f"{line}\n" for line in lines)
 
 
-def _words(text: str) -> set[str]:
+def _split_list(text: str) -> set[str]:
     return {word.strip(" \"'") for word in text.split(",") if word.strip()}
 
 
@@ -172,32 +176,32 @@ def warnings(facts: Mapping[str, Any]) -> list[str]:
     return [f"{message}: {', '.join(facts[key])}" for key, message in messages.items() if facts[key]]
 
 
-def listed() -> list[Server]:
+def list_servers() -> list[Server]:
     """List the servers that Debian's tools manage on this host, which excludes members. Raises Failed."""
     return parse(run(["pg_lsclusters", "--no-header"]).out) if shutil.which("pg_lsclusters") else []
 
 
-def rest(server: Server) -> None:
+def stop_server(server: Server) -> None:
     """Stop the server and disable its start at boot. Raises Failed."""
-    start_at_boot(server, "manual")
+    set_start_mode(server, "manual")
     run(["systemctl", "stop", server.unit], timeout=600)
 
 
-def wake(server: Server) -> None:
+def start_server(server: Server) -> None:
     """Start the server and re-enable its start at boot. Raises Failed."""
-    start_at_boot(server, "auto")
+    set_start_mode(server, "auto")
     run(["systemctl", "start", server.unit], timeout=600)
 
 
-def start_at_boot(server: Server, mode: str) -> None:
+def set_start_mode(server: Server, mode: str) -> None:
     """Set the server's Debian start mode: `auto` (at boot) or `manual`."""
-    file = Path(STARTS.format(version=server.version, name=server.name))
+    file = Path(START_CONF.format(version=server.version, name=server.name))
     text = file.read_text(encoding="utf-8") if file.is_file() else "auto\n"
     with as_owner(file.parent):
         durable.write(file, re.sub(r"^\s*(auto|manual|disabled)\b.*$", mode, text, flags=re.MULTILINE), 0o644)
 
 
-def copy(server: Server, staging: Path, settings: Mapping[str, str]) -> None:
+def copy_data(server: Server, staging: Path, settings: Mapping[str, str]) -> None:
     """Copy a stopped server's data directory as postgres, and write the inherited `settings`. Raises Failed."""
     remove(staging)
     argv = ["cp", "--archive", "--reflink=auto"]
@@ -218,16 +222,16 @@ def copy(server: Server, staging: Path, settings: Mapping[str, str]) -> None:
         run([*argv, "--", str(target), str(wal_dir)], user="postgres", timeout=86400)
 
 
-def furnish(session: Any) -> None:
+def create_rewind_role(session: Any) -> None:
     """Create the pg_rewind role, which Patroni creates only when it bootstraps a cluster itself."""
     if recovery.query(session, "SELECT 1 FROM pg_roles WHERE rolname = 'rewind'") is None:
         recovery.query(session, "CREATE ROLE rewind LOGIN")
-    for function in REWIND:
+    for function in REWIND_FUNCTIONS:
         recovery.query(session, f"GRANT EXECUTE ON FUNCTION pg_catalog.{function} TO rewind")
 
 
 def prepare(
-    place: recovery.Place, parameters: Mapping[str, Any], connect: Callable[[], Any], then: Callable[[Any], None]
+    place: recovery.Instance, parameters: Mapping[str, Any], connect: Callable[[], Any], then: Callable[[Any], None]
 ) -> None:
     """Enable checksums and create the member roles in the copied data, then call `then` in a session. Raises Failed."""
     if recovery.controldata(place).get("Data page checksum version", "0") == "0":
@@ -244,15 +248,15 @@ def prepare(
             return ""
 
         if reason := until(connection_error, 300):
-            raise Failed(f"PostgreSQL failed to start on the copied data: {reason}\n{recovery.words(place.unit)}")
-        furnish(sessions[0])
+            raise Failed(f"PostgreSQL failed to start on the copied data: {reason}\n{recovery.recent_log(place.unit)}")
+        create_rewind_role(sessions[0])
         then(sessions[0])
         sessions[0].close()
     finally:
         recovery.stop(place)
 
 
-def judge(
+def check_adoptable(
     server: Server, data: Path, parameters: Mapping[str, Any], own: str, members: Mapping[str, Collection[str]]
 ) -> dict[str, Any]:
     """Check that the server can be adopted and return its facts, without changing anything. Raises Failed.
@@ -262,16 +266,16 @@ def judge(
     facts: dict[str, Any] = {}
 
     def find_blockers() -> Collection[str]:
-        facts.update(ask(server))
-        return reasons(facts, parameters) + lacking(facts, own, members)
+        facts.update(gather_facts(server))
+        return adoption_blockers(facts, parameters) + missing_dependencies(facts, own, members)
 
     wal_dir = server.data / "pg_wal"
     size = recovery.directory_bytes(str(server.data)) + (
         recovery.directory_bytes(str(wal_dir)) if wal_dir.is_symlink() else 0
     )
-    tried.insist(
+    preflight.require(
         f"adoption of the server {server.version}/{server.name}",
         find_blockers,
-        lambda: tried.room(data.parent, size + 2**29),
+        lambda: preflight.check_free_space(data.parent, size + 2**29),
     )
     return facts

@@ -13,21 +13,21 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
 
 # Allows for the hourly check for overdue backups and for the duration of the backup.
-SLACK = 2 * 3600
+GRACE_SECONDS = 2 * 3600
 
 
 @dataclass(frozen=True)
-class Wish:
+class Policy:
     """The declared backup policy, in seconds: the interval between full backups and the RPO."""
 
     every: float
     rpo: float
 
 
-def left_behind(info: Sequence[Mapping[str, Any]]) -> list[Loss]:
+def abandoned_clusters(info: Sequence[Mapping[str, Any]]) -> list[Loss]:
     """Return the clusters that a new cluster would abandon: those with the latest backup in each backup store.
 
     answer: the parsed `pgbackrest info` output for one stanza. If no store responds, an unknown loss is returned.
@@ -60,24 +60,24 @@ def left_behind(info: Sequence[Mapping[str, Any]]) -> list[Loss]:
     ]
 
 
-def first_awaited(report: Mapping[str, Any]) -> bool:
+def awaits_initial_backup(report: Mapping[str, Any]) -> bool:
     """Return whether a reachable store has no backup yet, as during a new cluster's initial backup."""
     stores = report.get("stores", {}).values()
     return any(not store.get("error") and not store["backups"] for store in stores)
 
 
-def covered(report: Mapping[str, Any]) -> bool:
+def has_backup_after_gap(report: Mapping[str, Any]) -> bool:
     """Return whether a full backup starts after the WAL gap; the time between the two stays unrecoverable."""
     fulls = [one for store in report["stores"].values() for one in store.get("backups", ()) if one["type"] == "full"]
     return any(full["archive"]["start"][8:] > report["gap"][8:] for full in fulls)  # ignore the timeline prefix
 
 
-def lost(report: Mapping[str, Any]) -> str:
+def describe_gap(report: Mapping[str, Any]) -> str:
     """Describe the consequence of a missing WAL segment."""
     return f"no store has WAL segment {report['gap']}: an earlier backup cannot be recovered past this gap"
 
 
-def judge(wish: Wish, report: Mapping[str, Any]) -> list[str]:
+def find_problems(wish: Policy, report: Mapping[str, Any]) -> list[str]:
     """Return the problems in `report`, the output of the backup script's `report` on the leader (ages in seconds)."""
     problems = []
     for name, store in sorted(report["stores"].items()):
@@ -89,7 +89,7 @@ def judge(wish: Wish, report: Mapping[str, Any]) -> list[str]:
             problems.append(f"store {name} has no backup")
             continue
         age = report["now"] - fulls[-1]["timestamp"]["stop"]
-        if age > wish.every + SLACK:
+        if age > wish.every + GRACE_SECONDS:
             problems.append(
                 f"the latest backup in store {name} is {age / 3600:.1f} h old; one is due every {wish.every / 3600:g} h"
             )
@@ -100,8 +100,8 @@ def judge(wish: Wish, report: Mapping[str, Any]) -> list[str]:
         problems.append(
             f"store {name} is missing WAL starting at {entry['file']} ({since}); its next backup makes it healthy again"
         )
-    if report.get("gap") and not covered(report):
-        problems.append(f"{lost(report)}; this is reported until a backup is taken after the gap")
+    if report.get("gap") and not has_backup_after_gap(report):
+        problems.append(f"{describe_gap(report)}; this is reported until a backup is taken after the gap")
     if report["waiting_seconds"] > wish.rpo:
         problems.append(
             f"{report['waiting']} WAL files are queued for archiving, the oldest for {report['waiting_seconds']:.0f} s"
@@ -109,7 +109,7 @@ def judge(wish: Wish, report: Mapping[str, Any]) -> list[str]:
     return problems
 
 
-def way_back(policy: Wish, report: Mapping[str, Any]) -> str:
+def rollback_blocker(policy: Policy, report: Mapping[str, Any]) -> str:
     """Return why a rollback is impossible: no store has an intact backup, or the latest one is too old.
 
     Return an empty string if a rollback is possible. One store is enough, so a store outage blocks no operation.
@@ -120,12 +120,12 @@ def way_back(policy: Wish, report: Mapping[str, Any]) -> str:
     if not intact:
         return "no store has an intact backup"
     age = report["now"] - max(intact)
-    if age <= policy.every + SLACK:
+    if age <= policy.every + GRACE_SECONDS:
         return ""
     return f"the latest backup in any store is {age / 3600:.1f} h old; one is due every {policy.every / 3600:g} h"
 
 
-def figures(run: Mapping[str, Any]) -> dict[str, Any]:
+def summarize_run(run: Mapping[str, Any]) -> dict[str, Any]:
     """Summarize a backup run: latest label, duration, database size, stored size of one backup, and the stores."""
     succeeded = {name: entry for name, entry in run["stores"].items() if "error" not in entry}
     return {

@@ -34,15 +34,15 @@ WHERE c.relkind IN ('r', 'm') AND n.nspname NOT IN ('pg_catalog', 'information_s
 """
 
 
-def place(params: Mapping[str, Any]) -> server.Place:
+def drill_instance(params: Mapping[str, Any]) -> server.Instance:
     """Return the drill's server instance."""
     memory = str(params["parameters"].get("shared_buffers", "128MB"))
-    return server.Place(
+    return server.Instance(
         params["bin_dir"], params["data_dir"], UNIT, params["stanza"], port=5499, archive=False, memory=memory
     )
 
 
-def connect(where: server.Place, database: str = "postgres", **login: str) -> Any:
+def connect(where: server.Instance, database: str = "postgres", **login: str) -> Any:
     """Open a session as the superuser, or with the user and password in `login`."""
     credentials = {"user": "postgres", "passfile": "/dev/null", **login}
     session = driver.connect(host=where.sockets, port=where.port, dbname=database, connect_timeout=10, **credentials)
@@ -52,17 +52,17 @@ def connect(where: server.Place, database: str = "postgres", **login: str) -> An
 
 def restore(given: Mapping[str, Any]) -> dict[str, Any]:
     """Restore the latest backup, promote the server and return the metrics."""
-    instance, target = place(given), choice.Target()
+    instance, target = drill_instance(given), choice.Target()
     remove(given)
-    catalog = server.information(instance, target)
-    backup = choice.choose(target, catalog)
+    catalog = server.read_catalog(instance, target)
+    backup = choice.select_backup(target, catalog)
     fetch_seconds = server.fetch(instance, target, backup, given["timeout"])
     started = time.monotonic()
     server.start(instance, given["parameters"])
     reached = server.wait(
         instance, target, lambda: connect(instance), driver.Error, timeout=given["timeout"], today=given["parameters"]
     )
-    problem = server.complete(reached, catalog.repositories, backup, target.timeline)
+    problem = server.check_wal_complete(reached, catalog.repositories, backup, target.timeline)
     if problem:
         raise Failed(problem)
     now = datetime.now(timezone.utc)
@@ -80,9 +80,9 @@ def restore(given: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def examine(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
+def verify(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
     """Verify the restored server and return the metrics and the problems."""
-    instance = place(params)
+    instance = drill_instance(params)
     started, problems, counts = time.monotonic(), [], {"databases": 0, "tables": 0, "indexes": 0, "rows": 0}
     session = connect(instance)
     with session.cursor() as cursor:
@@ -100,12 +100,12 @@ def examine(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
         counts.update(
             databases=counts["databases"] + 1, tables=counts["tables"] + tables, indexes=counts["indexes"] + indexes
         )
-    problems += attempt("pg_amcheck", partial(check_structure, params, instance))
+    problems += run_check("pg_amcheck", partial(check_structure, params, instance))
     for item in params["queries"]:
-        problems += attempt(f"{item['database']}: {item['query']}", partial(check_query, instance, item))
+        problems += run_check(f"{item['database']}: {item['query']}", partial(check_query, instance, item))
     for role, password in params["logins"].items():
-        problems += attempt(f"role {role}", partial(connect, instance, user=role, password=password))
-    problems += attempt("write test", partial(write, instance))
+        problems += run_check(f"role {role}", partial(connect, instance, user=role, password=password))
+    problems += run_check("write test", partial(check_write, instance))
     return {
         **counts,
         "queries": len(params["queries"]),
@@ -113,7 +113,7 @@ def examine(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
     }, problems
 
 
-def attempt(what: str, action: Callable[[], Any]) -> list[str]:
+def run_check(what: str, action: Callable[[], Any]) -> list[str]:
     """Run one check and return its problems."""
     try:
         action()
@@ -124,7 +124,7 @@ def attempt(what: str, action: Callable[[], Any]) -> list[str]:
     return []
 
 
-def check_structure(params: Mapping[str, Any], instance: server.Place) -> None:
+def check_structure(params: Mapping[str, Any], instance: server.Instance) -> None:
     """Check every index and table with amcheck, installing the extension in the restored databases if needed."""
     access = ["-h", instance.sockets, "-p", str(instance.port), "-U", "postgres"]
     argv = [f"{instance.bin}/pg_amcheck", *access, "--all", "--install-missing", "--jobs=2"]
@@ -133,7 +133,7 @@ def check_structure(params: Mapping[str, Any], instance: server.Place) -> None:
         raise Failed(" ".join((result.out + result.err).split())[:1500])
 
 
-def check_query(instance: server.Place, item: Mapping[str, str]) -> None:
+def check_query(instance: server.Instance, item: Mapping[str, str]) -> None:
     """Run a query and compare its first value with the expected one."""
     session = connect(instance, item["database"])
     try:
@@ -145,7 +145,7 @@ def check_query(instance: server.Place, item: Mapping[str, str]) -> None:
         raise Failed(f"returned {value}, expected {item['expect']}")
 
 
-def write(instance: server.Place) -> None:
+def check_write(instance: server.Instance) -> None:
     """Write a row and read it back."""
     session = connect(instance)
     try:
@@ -159,7 +159,7 @@ def write(instance: server.Place) -> None:
 
 def remove(params: Mapping[str, Any]) -> bool:
     """Stop the server, remove its data and return whether any data existed."""
-    instance = place(params)
+    instance = drill_instance(params)
     server.stop(instance)
     existed = as_owner.remove(Path(instance.data))
     shutil.rmtree(Path("/var/lib/holdfast") / UNIT, ignore_errors=True)

@@ -18,24 +18,24 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
-REASON = ""
+IMPORT_ERROR = ""
 try:
     from psycopg2 import Error, connect
 except ImportError:
     Error, connect = ImportError, None
-    REASON = traceback.format_exc()
+    IMPORT_ERROR = traceback.format_exc()
 
-__all__ = ["Error", "connect", "insist", "telling"]
+__all__ = ["Error", "connect", "report_errors", "require"]
 
 
-def insist(module: AnsibleModule) -> None:
+def require(module: AnsibleModule) -> None:
     """Fail the module if the driver is not installed."""
     if connect is None:
-        module.fail_json(msg=missing_required_lib("psycopg2"), exception=REASON)
+        module.fail_json(msg=missing_required_lib("psycopg2"), exception=IMPORT_ERROR)
 
 
 @contextmanager
-def telling(module: AnsibleModule) -> Iterator[None]:
+def report_errors(module: AnsibleModule) -> Iterator[None]:
     """Fail the module with a message if a file operation or database session raises an error."""
     os.chdir("/")  # commands that run as postgres cannot read the login user's directory
     try:

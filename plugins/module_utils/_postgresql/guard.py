@@ -13,20 +13,20 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Union
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Passing
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    AbsentError,
     Client,
     FailedError,
-    LostError,
+    ResponseLostError,
     UnavailableError,
+    UnreachableError,
 )
 
 LEADERS = ("leader", "standby_leader")
 SYNCHRONOUS = ("sync_standby", "quorum_standby")
 #: Timeout in seconds for a switchover or restart request. Patroni responds when it finishes or stops waiting.
-LONG = 120
+ACTION_TIMEOUT = 120
 #: Patroni's response when it stops waiting for a switchover in progress (patroni/api.py, poll_failover_result).
 UNKNOWN = "status unknown"
 
@@ -77,7 +77,7 @@ class State:
             return None
         return max(0, leader.position - member.position)
 
-    def _unfit(self, member: Member) -> str:
+    def _health_problem(self, member: Member) -> str:
         """Return why a member is unhealthy, or an empty string if it is healthy."""
         leader = self._leader()
         if member.error:
@@ -96,7 +96,7 @@ class State:
         if lag is None:
             return f"the lag of {member.name} is unknown"
         if lag > self.limit:
-            return Passing(f"{member.name} lags by {lag} bytes (limit: {self.limit})")
+            return TransientReason(f"{member.name} lags by {lag} bytes (limit: {self.limit})")
         return f"replay is paused on {member.name}" if member.paused else ""
 
     def down(self, name: str) -> bool:
@@ -104,7 +104,7 @@ class State:
         member = self.members.get(name, Member(name))
         return bool(member.error) or member.state != "running"
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the member holds the leader lease."""
         leader = self._leader()
         return leader is not None and leader.name == name
@@ -122,10 +122,10 @@ class State:
         if self.pause:
             problems.append("Patroni is paused, so there is no automatic failover")
         others = [member for other, member in sorted(self.members.items()) if other != name]
-        problems += [reason for member in others if (reason := self._unfit(member))]
+        problems += [reason for member in others if (reason := self._health_problem(member))]
         if self.synchronous and others and not self._standbys():
             problems.append("there is no synchronous standby: commits are acknowledged by one member only")
-        if self.leads(name) and others and not self.successor(name):
+        if self.is_leader(name) and others and not self.successor(name):
             problems.append(f"{name} is the leader, and no standby is eligible for a switchover")
         return problems
 
@@ -138,7 +138,7 @@ class State:
             and member.role not in LEADERS
             and member.failover
             and (not self.synchronous or member.role in SYNCHRONOUS)
-            and not self._unfit(member)
+            and not self._health_problem(member)
         ]
         best = min(candidates, key=lambda member: (member.pending_restart, self.lag(member) or 0), default=None)
         return best.name if best else ""
@@ -151,16 +151,16 @@ class State:
         if self.error:
             return [self.error]
         problems = [] if self._leader() else ["the cluster does not have exactly one leader"]
-        problems += [reason for reason in [self._unfit(self.members.get(name, Member(name)))] if reason]
+        problems += [reason for reason in [self._health_problem(self.members.get(name, Member(name)))] if reason]
         if self.synchronous and len(self._standbys()) < len(before._standbys()):
             problems.append(f"{len(self._standbys())} of {len(before._standbys())} synchronous standbys are back")
         return problems
 
 
-Answers = Mapping[str, Union[Mapping[str, Any], str]]
+Responses = Mapping[str, Union[Mapping[str, Any], str]]
 
 
-def by_address(cluster: Mapping[str, Any], urls: Mapping[str, str], answers: Answers) -> dict[str, Mapping[str, Any]]:
+def by_address(cluster: Mapping[str, Any], urls: Mapping[str, str], answers: Responses) -> dict[str, Mapping[str, Any]]:
     """Index the members of `GET /cluster` by the name that `urls` has for their address, or else by their own name.
 
     Patroni picks up a renamed host's new name at startup. The old name stays listed until its lease expires.
@@ -170,17 +170,17 @@ def by_address(cluster: Mapping[str, Any], urls: Mapping[str, str], answers: Ans
     for member in cluster.get("members", ()):
         name = names.get(str(member.get("api_url")).removesuffix("/patroni"), str(member["name"]))
         status = answers.get(name)
-        if name not in members or (not isinstance(status, str) and status and member["name"] == _runs_as(status)):
+        if name not in members or (not isinstance(status, str) and status and member["name"] == _running_name(status)):
             members[name] = member
     return members
 
 
-def _runs_as(own: Mapping[str, Any]) -> str:
+def _running_name(own: Mapping[str, Any]) -> str:
     """Return the name that Patroni runs under, from the member's `GET /patroni`; empty before Patroni 3.1."""
     return str(own.get("patroni", {}).get("name", ""))
 
 
-def merge(listed: Mapping[str, Mapping[str, Any]], answers: Answers) -> dict[str, Member]:
+def merge(listed: Mapping[str, Mapping[str, Any]], answers: Responses) -> dict[str, Member]:
     """Merge `GET /cluster` (by name) with each member's `GET /patroni` (an error string if it did not respond)."""
     members = {}
     for name in sorted({*listed, *answers}):
@@ -223,18 +223,18 @@ class Adapter:
         for name, url in self.urls.items():
             try:
                 responses[name] = self.client.request(url, "/patroni")
-            except (AbsentError, FailedError) as error:
+            except (UnreachableError, FailedError) as error:
                 responses[name] = str(error)
         try:
             url, cluster = self.client.first("/cluster")
             config = self.client.request(url, "/config")
-        except (AbsentError, FailedError, UnavailableError) as error:
+        except (UnreachableError, FailedError, UnavailableError) as error:
             return State(merge({}, responses), self.limit, error=str(error))
         listed = by_address(cluster, self.urls, responses)
         self._names = {name: str(member["name"]) for name, member in listed.items()}
         for name, member in listed.items():
             if name not in responses and member.get("api_url"):
-                responses[name] = self._own(member["api_url"])
+                responses[name] = self._member_status(member["api_url"])
         mode = str(config.get("synchronous_mode", "off")).lower()
         return State(
             merge(listed, responses),
@@ -243,36 +243,36 @@ class Adapter:
             pause=bool(cluster.get("pause")),
         )
 
-    def _own(self, api_url: str) -> Mapping[str, Any] | str:
+    def _member_status(self, api_url: str) -> Mapping[str, Any] | str:
         try:
             response: Mapping[str, Any] = self.client.request(api_url.removesuffix("/patroni"), "/patroni")
-        except (AbsentError, FailedError) as error:
+        except (UnreachableError, FailedError) as error:
             return str(error)
         return response
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Request a switchover from `name` to `successor`; poll the cluster state for completion."""
         leader, candidate = (self._names.get(one, one) for one in (name, successor))
-        self._ask(self.urls[name], "/switchover", {"leader": leader, "candidate": candidate})
+        self._post(self.urls[name], "/switchover", {"leader": leader, "candidate": candidate})
 
     def restart(self, name: str) -> None:
         """Have Patroni restart PostgreSQL if a restart is pending; poll the cluster state for completion."""
-        self._ask(self.urls[name], "/restart", {"restart_pending": True})
+        self._post(self.urls[name], "/restart", {"restart_pending": True})
 
     def overdue(self, name: str) -> dict[str, str]:
         """Request a restart if Patroni runs under an old name, which only a restart changes."""
         try:
             status = self.client.request(self.urls[name], "/patroni")
-        except (AbsentError, FailedError):  # Patroni is not running, or its certificate does not exist yet
+        except (UnreachableError, FailedError):  # Patroni is not running, or its certificate does not exist yet
             return {}
-        return {} if _runs_as(status) in ("", name) else {"patroni.service": "restart"}
+        return {} if _running_name(status) in ("", name) else {"patroni.service": "restart"}
 
-    def _ask(self, url: str, path: str, body: Mapping[str, object]) -> None:
+    def _post(self, url: str, path: str, body: Mapping[str, object]) -> None:
         try:
-            self.client.request(url, path, method="POST", body=body, timeout=LONG)
-        except LostError:
+            self.client.request(url, path, method="POST", body=body, timeout=ACTION_TIMEOUT)
+        except ResponseLostError:
             return
-        except (AbsentError, FailedError) as error:
+        except (UnreachableError, FailedError) as error:
             if UNKNOWN not in str(error):
                 raise Failed(f"Patroni request {path} failed: {error}") from error
 
@@ -290,9 +290,9 @@ def client(given: Mapping[str, Any]) -> Client:
     )
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter(client(options), options["members"], options["lag"])
 
 
-GUARDS = {"postgresql": made}
+GUARDS = {"postgresql": create_adapter}

@@ -20,7 +20,7 @@ _UNITS = {
 }
 
 _QUANTITY = re.compile(r"([+-]?\d+(?:\.\d+)?)\s*([A-Za-z]*)")
-_WORDS = {"on": True, "true": True, "yes": True, "off": False, "false": False, "no": False}
+_BOOLEANS = {"on": True, "true": True, "yes": True, "off": False, "false": False, "no": False}
 
 #: Normalized value for comparison: a boolean, a number, an amount of memory or time, or a string.
 Canonical = tuple[str, Union[bool, Fraction, str]]
@@ -36,8 +36,8 @@ def canonical(value: object, unit: str = "") -> Canonical:
     if isinstance(value, bool):
         return "bool", value
     text = str(value).strip()
-    if text.lower() in _WORDS:
-        return "bool", _WORDS[text.lower()]
+    if text.lower() in _BOOLEANS:
+        return "bool", _BOOLEANS[text.lower()]
     match = _QUANTITY.fullmatch(text)
     if match is None:
         return "text", text

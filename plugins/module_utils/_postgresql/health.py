@@ -19,7 +19,7 @@ SYNCHRONOUS = ("sync_standby", "quorum_standby")
 
 
 @dataclass(frozen=True)
-class Wish:
+class Expected:
     """The declared cluster: member names, whether commits wait for a standby, and the maximum lag in bytes."""
 
     members: Sequence[str]
@@ -28,7 +28,7 @@ class Wish:
 
 
 @dataclass(frozen=True)
-class Seen:
+class ProbeResult:
     """The result of a client connection: whether the server is a replica, and its settings as PostgreSQL shows them.
 
     units: the base unit of each setting.
@@ -39,7 +39,7 @@ class Seen:
     units: Mapping[str, str] = field(default_factory=dict)
 
 
-def judge_cluster(expected: Wish, cluster: Mapping[str, Any]) -> list[str]:
+def check_cluster(expected: Expected, cluster: Mapping[str, Any]) -> list[str]:
     """Return the problems in Patroni's response to `GET /cluster`.
 
     Response format: https://patroni.readthedocs.io/en/latest/rest_api.html, section Cluster status endpoints.
@@ -55,7 +55,7 @@ def judge_cluster(expected: Wish, cluster: Mapping[str, Any]) -> list[str]:
             problems.append(f"{name} is not a member of the cluster (it is down, or never joined)")
             continue
         problems.extend(
-            _judge_member(name, members[name], leader=name in leaders, timelines=timelines, lag=expected.lag)
+            _check_member(name, members[name], leader=name in leaders, timelines=timelines, lag=expected.lag)
         )
     problems.extend(f"{name} is a member but is not declared" for name in members if name not in expected.members)
     standbys = [name for name, member in members.items() if member.get("role") in SYNCHRONOUS]
@@ -66,7 +66,7 @@ def judge_cluster(expected: Wish, cluster: Mapping[str, Any]) -> list[str]:
     return problems
 
 
-def _judge_member(
+def _check_member(
     name: str, member: Mapping[str, Any], *, leader: bool, timelines: Collection[Any], lag: int
 ) -> Iterable[str]:
     state = member.get("state")
@@ -81,7 +81,7 @@ def _judge_member(
         yield f"{name} has a pending restart for changed parameters"
 
 
-def judge_client(path: str, seen: Seen | str, *, replica: bool, settings: Mapping[str, object]) -> list[str]:
+def check_client(path: str, seen: ProbeResult | str, *, replica: bool, settings: Mapping[str, object]) -> list[str]:
     """Return the problems of one client connection; `seen` is its result or its error message.
 
     The expected value of a numeric setting may be passed as a number.

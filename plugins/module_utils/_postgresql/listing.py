@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.repository import Backup, Repository
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Backup, Repository
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery
@@ -22,7 +22,7 @@ SEGMENT_BYTES = 16 * 1024 * 1024
 
 
 def window(
-    backups: Sequence[choice.Backup], lineage: choice.Lineage, archived: Mapping[str, float]
+    backups: Sequence[choice.Backup], lineage: choice.TimelineHistory, archived: Mapping[str, float]
 ) -> tuple[float, float] | None:
     """Return the start and end of the recovery window, or None if no backup is followed by continuous WAL.
 
@@ -45,7 +45,7 @@ def window(
     return (min(starts), max(times[last], *starts)) if starts else None
 
 
-def _archived(place: recovery.Place, archives: Sequence[str]) -> dict[str, float]:
+def _archived(place: recovery.Instance, archives: Sequence[str]) -> dict[str, float]:
     times = {}
     for archive in archives:
         argv = place.pgbackrest("--output=json", "--recurse", "repo-ls", f"archive/{place.stanza}/{archive}")
@@ -56,15 +56,15 @@ def _archived(place: recovery.Place, archives: Sequence[str]) -> dict[str, float
 
 
 def _read(stanza: str, store: str) -> Repository:
-    place = recovery.Place("", "", "", stanza, config=f"/etc/pgbackrest/stores/{store}.conf")
+    place = recovery.Instance("", "", "", stanza, config=f"/etc/pgbackrest/stores/{store}.conf")
     try:
-        catalog = recovery.information(place, choice.Target())
+        catalog = recovery.read_catalog(place, choice.Target())
         (repository,) = catalog.repositories
         if repository.problem or not catalog.backups:
             return Repository(store, stanza, error=repository.problem)
         system = max(catalog.backups, key=lambda one: one.stop).system
         backups = [one for one in catalog.backups if one.system == system]
-        lineage = catalog.lineages.get(system, choice.Lineage(1))
+        lineage = catalog.lineages.get(system, choice.TimelineHistory(1))
         span = window(backups, lineage, _archived(place, repository.archives.get(system, ())))
     except Failed as error:
         return Repository(store, stanza, error=str(error))

@@ -20,12 +20,12 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
     ActualDatabase,
     ActualRole,
     Attributes,
+    Capabilities,
     Contents,
     Delegated,
     Desired,
-    Offer,
+    SchemaObject,
     Server,
-    Thing,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement
 
@@ -85,7 +85,7 @@ SELECT e.extname, n.nspname, e.extversion FROM pg_extension e JOIN pg_namespace 
 _ROUTINE = """format('%%I.%%I(%%s)', n.nspname, p.proname,
     CASE p.prokind WHEN 'a' THEN oidvectortypes(p.proargtypes) ELSE pg_get_function_identity_arguments(p.oid) END)"""
 
-_THINGS = f"""
+_OBJECTS = f"""
 SELECT CASE c.relkind WHEN 'S' THEN 'sequences' ELSE 'tables' END, n.nspname, c.relname,
     format('%%I.%%I', n.nspname, c.relname), pg_get_userbyid(c.relowner),
     CASE c.relkind WHEN 'S' THEN {_ACL.format(acl="c.relacl", kind="s", owner="c.relowner")}
@@ -197,7 +197,7 @@ def read(connect: Connect, desired: Desired, members: Members = tuple) -> Server
         values = {"roles": sorted(desired.absent_roles), "databases": sorted(desired.absent_databases)}
         for role, database, kind, count in _rows(connection, _DEPENDENCIES, values) if desired.absent_roles else ():
             dependencies.setdefault(role, {})[database, kind] = count
-        icu = _icu(connection, version, _spelled_otherwise(desired, databases))
+        icu = _icu(connection, version, _differing_icu_locales(desired, databases))
     contents = {}
     dependent_databases = {database for counts in dependencies.values() for database, _kind in counts}
     usable = {name for name, database in databases.items() if not database.half_dropped and not database.closed}
@@ -205,12 +205,14 @@ def read(connect: Connect, desired: Desired, members: Members = tuple) -> Server
         with _session(connect, name) as connection:
             schemas = sorted(desired.databases[name].schemas) if name in desired.databases else []
             contents[name] = _contents(connection, schemas)
-    locales, extensions = _to_be_made(desired, databases, contents)
-    capabilities = {host: _offer(session, locales) for host, session in members()} if locales or extensions else {}
+    locales, extensions = _new_requirements(desired, databases, contents)
+    capabilities = (
+        {host: _read_capabilities(session, locales) for host, session in members()} if locales or extensions else {}
+    )
     return Server(version, user, roles, databases, available, contents, dependencies, icu, capabilities)
 
 
-def _to_be_made(
+def _new_requirements(
     desired: Desired, databases: Mapping[str, ActualDatabase], contents: Mapping[str, Contents]
 ) -> tuple[set[str], set[str]]:
     """Return the libc locales and the extensions that new objects need on every member."""
@@ -226,12 +228,12 @@ def _to_be_made(
     return locales, extensions
 
 
-def _offer(connection: Any, locales: Iterable[str]) -> Offer:
+def _read_capabilities(connection: Any, locales: Iterable[str]) -> Capabilities:
     available = {name: frozenset(versions) for name, versions in _rows(connection, _AVAILABLE)}
-    return Offer(available, frozenset(locale for locale in locales if not _knows(connection, locale)))
+    return Capabilities(available, frozenset(locale for locale in locales if not _has_locale(connection, locale)))
 
 
-def _knows(connection: Any, locale: str) -> bool:
+def _has_locale(connection: Any, locale: str) -> bool:
     """Return whether the running server recognizes a locale; it misses those generated after it started."""
     try:
         # Setting any locale parameter calls libc, and this one also works on a standby.
@@ -245,7 +247,7 @@ def _knows(connection: Any, locale: str) -> bool:
     return True
 
 
-def _spelled_otherwise(desired: Desired, databases: Mapping[str, ActualDatabase]) -> set[str]:
+def _differing_icu_locales(desired: Desired, databases: Mapping[str, ActualDatabase]) -> set[str]:
     """Return the declared locales that differ in spelling from the ICU locale of the existing database."""
     return {
         item.locale
@@ -309,12 +311,12 @@ def _database(row: Sequence[Any]) -> ActualDatabase:
 
 
 def _contents(connection: Any, schemas: list[str]) -> Contents:
-    rows = _rows(connection, _THINGS, {"schemas": schemas}) if schemas else []
+    rows = _rows(connection, _OBJECTS, {"schemas": schemas}) if schemas else []
     return Contents(
         schemas={name: (owner, _acl(pairs)) for name, owner, pairs in _rows(connection, _SCHEMAS)},
         extensions={name: (schema, version) for name, schema, version in _rows(connection, _EXTENSIONS)},
         things=tuple(
-            Thing(kind, schema, name, identity, owner, _acl(pairs))
+            SchemaObject(kind, schema, name, identity, owner, _acl(pairs))
             for kind, schema, name, identity, owner, pairs in rows
         ),
         defaults={tuple(row[:3]): _acl(row[3]) for row in _rows(connection, _DEFAULTS)},
@@ -354,11 +356,11 @@ def execute(connect: Connect, statements: Sequence[Statement], error: type[Excep
                     shown = "COMMIT"
                     connection.commit()
             except error as reason:
-                detail = f"{f'database {database}' if database else 'the cluster'}: {shown}: {_first_lines(reason)}"
+                detail = f"{f'database {database}' if database else 'the cluster'}: {shown}: {_error_text(reason)}"
                 raise ServerError(f"stopped at a failed statement; fix the cause and rerun. {detail}") from None
 
 
-def _first_lines(reason: Exception) -> str:
+def _error_text(reason: Exception) -> str:
     """Return the server's error without the line that quotes the statement, which may contain a verifier."""
     diagnostics = getattr(reason, "diag", None)
     parts = [getattr(diagnostics, key, None) for key in ("message_primary", "message_detail", "message_hint")]
@@ -366,18 +368,18 @@ def _first_lines(reason: Exception) -> str:
 
 
 @contextmanager
-def only_one(connect: Connect, error: type[Exception]) -> Iterator[None]:
+def advisory_lock(connect: Connect, error: type[Exception]) -> Iterator[None]:
     """Hold the advisory lock that serializes runs. Raises ServerError if another run holds it for more than 15 s."""
     with _session(connect, None) as connection:
         connection.autocommit = True
         try:
             _rows(connection, "SELECT pg_advisory_lock(%s)", [_LOCK])
         except error as reason:
-            raise ServerError(f"another run is in progress on this cluster: {_first_lines(reason)}") from None
+            raise ServerError(f"another run is in progress on this cluster: {_error_text(reason)}") from None
         yield
 
 
-def listens(hosts: Iterable[str], port: int, seconds: float = 2) -> bool:
+def is_listening(hosts: Iterable[str], port: int, seconds: float = 2) -> bool:
     """Return whether a server listens at any of the addresses; a path is a Unix socket directory."""
     for host in hosts:
         unix = host.startswith("/")

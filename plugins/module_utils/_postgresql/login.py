@@ -98,8 +98,8 @@ class _Session:
             raise Failed(f"{self.where}: the server requests {method}; only SCRAM-SHA-256 is supported")
 
     def _message(self) -> tuple[bytes, bytes]:
-        kind = self._exactly(1)
-        body = self._exactly(struct.unpack("!i", self._exactly(4))[0] - 4)
+        kind = self._read_exactly(1)
+        body = self._read_exactly(struct.unpack("!i", self._read_exactly(4))[0] - 4)
         if kind == b"E":
             fields = {part[:1]: part[1:].decode(errors="replace") for part in body.split(b"\0") if part}
             message = fields.get(b"M", "an error without a message")
@@ -110,7 +110,7 @@ class _Session:
             raise (Refused if refused else Failed)(f"{self.where}: {message}")
         return kind, body
 
-    def _exactly(self, count: int) -> bytes:
+    def _read_exactly(self, count: int) -> bytes:
         data = b""
         while len(data) < count:
             part = self.stream.recv(count - len(data))

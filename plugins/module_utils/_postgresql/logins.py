@@ -19,7 +19,7 @@ def log_in(login: Login, host: str, user: str, password: str) -> None:
     postgresql.log_in(server, user, password)
 
 
-def ask_patroni(login: Login, host: str, user: str, password: str) -> None:
+def log_in_to_patroni(login: Login, host: str, user: str, password: str) -> None:
     """Send an empty PATCH: Patroni checks the password first, then rejects the empty change."""
     client = patroni_rest.Client(
         [host],
@@ -36,8 +36,8 @@ def ask_patroni(login: Login, host: str, user: str, password: str) -> None:
             raise Refused(str(error)) from error
         if error.status != HTTPStatus.BAD_REQUEST:
             raise Failed(str(error)) from error
-    except (patroni_rest.AbsentError, FileNotFoundError) as error:
+    except (patroni_rest.UnreachableError, FileNotFoundError) as error:
         raise Failed(str(error)) from error
 
 
-LOGINS = {"postgresql": log_in, "patroni": ask_patroni}
+LOGINS = {"postgresql": log_in, "patroni": log_in_to_patroni}

@@ -165,7 +165,7 @@ class ActualDatabase:
 
 
 @dataclass(frozen=True)
-class Thing:
+class SchemaObject:
     """A table, sequence or function. `kind` is a key of PRIVILEGES, and `identity` is quoted for GRANT."""
 
     kind: str
@@ -198,14 +198,14 @@ class Contents:
 
     schemas: Mapping[str, tuple[str, Acl]]
     extensions: Mapping[str, tuple[str, str]]
-    things: tuple[Thing, ...] = ()
+    things: tuple[SchemaObject, ...] = ()
     defaults: Mapping[tuple[str, str, str], Acl] = field(default_factory=dict)
     user_objects: int = 0
     delegated: tuple[Delegated, ...] = ()
 
 
 @dataclass(frozen=True)
-class Offer:
+class Capabilities:
     """The extensions and versions available on one member, and the desired locales that it lacks."""
 
     available: Mapping[str, frozenset[str]]
@@ -230,11 +230,11 @@ class Server:
     contents: Mapping[str, Contents]
     dependencies: Mapping[str, Mapping[tuple[str, str], int]] = field(default_factory=dict)
     icu: Mapping[str, str] = field(default_factory=dict)
-    offers: Mapping[str, Offer] = field(default_factory=dict)
+    offers: Mapping[str, Capabilities] = field(default_factory=dict)
 
 
 # The contents of template0. Databases are always created from it, so they do not inherit changes to template1.
-FRESH = Contents(
+TEMPLATE0 = Contents(
     schemas={"public": ("pg_database_owner", {PUBLIC: frozenset(("USAGE",))})},
     extensions={"plpgsql": ("pg_catalog", "")},
 )
@@ -402,7 +402,7 @@ def _schemas(reader: _Reader, owner: str) -> dict[str, str]:
     value = reader.values.get("schemas")
     if isinstance(value, list):
         value = dict.fromkeys(reader.names("schemas"))
-    for name, entry in _Reader(value, f"{reader.where}.schemas", _any(value), reader.problems).values.items():
+    for name, entry in _Reader(value, f"{reader.where}.schemas", _all_keys(value), reader.problems).values.items():
         nested = _Reader(entry, f"{reader.where}.schemas.{name}", ("owner",), reader.problems)
         check_name(name, nested.where, reader.problems)
         if name.startswith("pg_") or name == "information_schema":
@@ -417,13 +417,13 @@ def _extensions(reader: _Reader) -> dict[str, Extension]:
     value = reader.values.get("extensions")
     if isinstance(value, list):
         value = dict.fromkeys(reader.names("extensions"))
-    for name, entry in _Reader(value, f"{reader.where}.extensions", _any(value), reader.problems).values.items():
+    for name, entry in _Reader(value, f"{reader.where}.extensions", _all_keys(value), reader.problems).values.items():
         nested = _Reader(entry, f"{reader.where}.extensions.{name}", ("schema", "version"), reader.problems)
         extensions[name] = Extension(schema=nested.text("schema"), version=nested.text("version"))
     return extensions
 
 
-def _any(value: Any) -> list[str]:
+def _all_keys(value: Any) -> list[str]:
     """Return the keys of a mapping that accepts arbitrary keys."""
     return list(value) if isinstance(value, Mapping) else []
 
@@ -459,7 +459,7 @@ def _valid_until(reader: _Reader) -> float | None:
 def _settings(reader: _Reader) -> dict[str, str | tuple[str, ...]]:
     settings: dict[str, str | tuple[str, ...]] = {}
     value = reader.values.get("settings")
-    for name, entry in _Reader(value, f"{reader.where}.settings", _any(value), reader.problems).values.items():
+    for name, entry in _Reader(value, f"{reader.where}.settings", _all_keys(value), reader.problems).values.items():
         key = name.lower()
         if not _SETTING.fullmatch(name):
             reader.problem(f"settings.{name}", "is not a valid setting name")

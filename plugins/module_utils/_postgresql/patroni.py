@@ -24,11 +24,11 @@ Path = tuple[str, ...]
 
 #: Externally managed keys of the dynamic configuration. They are preserved unless declared with a value or as null.
 #: `pause` belongs to `patronictl pause`; removing `standby_cluster` promotes the whole cluster.
-FOREIGN = ("pause", "slots", "standby_cluster")
+EXTERNAL_KEYS = ("pause", "slots", "standby_cluster")
 
 #: The keys that Patroni 4 reads from the dynamic configuration. It silently ignores all others.
 KNOWN = (
-    *FOREIGN,
+    *EXTERNAL_KEYS,
     "check_timeline",
     "failsafe_mode",
     "ignore_slots",
@@ -75,7 +75,7 @@ _DEFAULTS: dict[str, object] = {
     "wal_log_hints": True,
 }
 #: The only values that Patroni accepts. It replaces any other with its default.
-_TAKEN = {"wal_level": ("replica", "logical", "hot_standby"), "wal_log_hints": ("on", "true", "yes", "1")}
+_ACCEPTED_VALUES = {"wal_level": ("replica", "logical", "hot_standby"), "wal_log_hints": ("on", "true", "yes", "1")}
 #: Any of these parameters overrides the entire `recovery_conf` section (`_adjust_recovery_parameters`).
 _RECOVERY = re.compile(
     r"(recovery_|restore_command|archive_cleanup_command|primary_(conninfo|slot_name)|promote_trigger)", re.IGNORECASE
@@ -182,7 +182,7 @@ def _is_secret(path: Path, value: Any) -> bool:
     return bool(_SECRET_KEY.search(path[-1])) or (isinstance(value, str) and bool(_SECRET_VALUE.search(value)))
 
 
-def _whole(value: object) -> int | None:
+def _as_integer(value: object) -> int | None:
     """Return the value as an integer, or None if it is not one."""
     kind, amount = guc.canonical(value)
     return int(amount) if kind == "number" and not isinstance(amount, str) and amount == int(amount) else None
@@ -218,7 +218,7 @@ def _postgresql_problems(postgresql: Mapping[str, Any], parameters: Mapping[str,
             yield f"postgresql.parameters.{key}: Patroni sets it itself and ignores it here; remove it"
         if isinstance(value, (Mapping, list)):
             yield f"postgresql.parameters.{key}: must be a single value"
-        accepted = _TAKEN.get(key.lower())
+        accepted = _ACCEPTED_VALUES.get(key.lower())
         if accepted and value is not None and guc.render(value).lower() not in accepted:
             known = " or ".join(accepted[:2])
             yield f"postgresql.parameters.{key}: Patroni would substitute its own value; it accepts {known}"
@@ -233,7 +233,7 @@ def _limit_problems(values: Mapping[str, Any], minimums: Mapping[str, int], wher
     """Yield problems with values that Patroni would replace with its own."""
     for key, limit in minimums.items():
         value = values.get(key)
-        integer = _whole(value)
+        integer = _as_integer(value)
         if value is not None and (integer is None or integer < limit):
             yield (
                 f"{where}{key}: {value!r} is rejected by Patroni, which would substitute its own value; "
@@ -243,7 +243,7 @@ def _limit_problems(values: Mapping[str, Any], minimums: Mapping[str, int], wher
 
 def _timing_problems(desired: Mapping[str, Any]) -> Iterator[str]:
     """Yield a problem if loop_wait, retry_timeout and ttl are inconsistent."""
-    loop, retry, ttl = (_whole(default if desired.get(key) is None else desired[key]) for key, default in _TIMING)
+    loop, retry, ttl = (_as_integer(default if desired.get(key) is None else desired[key]) for key, default in _TIMING)
     if loop is not None and retry is not None and ttl is not None and loop + 2 * retry > ttl:
         yield (
             f"ttl: loop_wait + 2 * retry_timeout is {loop + 2 * retry}, which exceeds ttl ({ttl}); "
@@ -295,9 +295,9 @@ def _same(one: Any, other: Any) -> bool:
     return guc.same(one, other)
 
 
-def _kept(path: Path, declared: bool) -> bool:
+def _is_preserved(path: Path, declared: bool) -> bool:
     """Return whether an undeclared key is preserved because it is managed externally."""
-    return not declared and (path in [(key,) for key in FOREIGN] or (len(path) == 2 and path[0] == "slots"))
+    return not declared and (path in [(key,) for key in EXTERNAL_KEYS] or (len(path) == 2 and path[0] == "slots"))
 
 
 def _reconcile(current: Mapping[str, Any], desired: Mapping[str, Any], path: Path, changes: list[Change]) -> Plan:
@@ -307,7 +307,7 @@ def _reconcile(current: Mapping[str, Any], desired: Mapping[str, Any], path: Pat
         key_path = (*path, key)
         desired_value, current_value = desired.get(key), current.get(key)
         if desired_value is None:
-            if key in current and _kept(key_path, key in desired):
+            if key in current and _is_preserved(key_path, key in desired):
                 after[key] = current_value
             elif key in current:
                 patch[key] = None

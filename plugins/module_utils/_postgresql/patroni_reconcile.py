@@ -12,16 +12,16 @@ from typing import Any, Protocol
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    AbsentError,
     FailedError,
-    LostError,
+    ResponseLostError,
     UnavailableError,
+    UnreachableError,
 )
 
 #: Seconds that a member has to apply a change, in addition to Patroni's loop_wait.
 GRACE = 10
 #: Seconds that a member has to flag a pending restart after it applied the change.
-NOTICE = 10
+PENDING_RESTART_TIMEOUT = 10
 
 
 class Client(Protocol):
@@ -82,7 +82,9 @@ def reconcile(
     seconds = max(_number(before.get("loop_wait")), _number(plan.after.get("loop_wait"))) + GRACE
     members = _confirm(client, desired, seconds, clock, sleep)
     restart = patroni.restart(plan.changes)
-    pending = set(_pending(client, url)) | _notice(client, members, NOTICE if restart else 0, clock, sleep)
+    pending = set(_pending(client, url)) | _poll_pending_restarts(
+        client, members, PENDING_RESTART_TIMEOUT if restart else 0, clock, sleep
+    )
     return Outcome(url, before, plan, restart, tuple(sorted(pending)))
 
 
@@ -102,7 +104,7 @@ def _write(
         try:
             client.request(url, "/config", method="PATCH", body=plan.patch)
             break
-        except LostError:
+        except ResponseLostError:
             break  # the members are checked afterward to see whether the write succeeded
         except FailedError as error:
             if error.status != 409 or attempt == 2:
@@ -131,7 +133,7 @@ def _confirm(
         for url in list(waiting):
             try:
                 current = client.request(url, "/config")
-            except AbsentError:
+            except UnreachableError:
                 waiting.remove(url)  # a member that is down reads the configuration when it starts
                 continue
             except FailedError:
@@ -155,7 +157,7 @@ def _differs(client: Client, url: str, desired: Mapping[str, Any]) -> bool:
     """Return whether a member still reports a different configuration; False if it is down."""
     try:
         return bool(patroni.plan(client.request(url, "/config"), desired).patch)
-    except (AbsentError, FailedError):
+    except (UnreachableError, FailedError):
         return False
 
 
@@ -163,7 +165,7 @@ def _pending(client: Client, url: str) -> tuple[str, ...]:
     return tuple(patroni.pending_restart(client.request(url, "/cluster")))
 
 
-def _notice(
+def _poll_pending_restarts(
     client: Client, members: list[str], seconds: float, clock: Callable[[], float], sleep: Callable[[float], None]
 ) -> set[str]:
     """Query each member for a pending restart, because the cluster view is one HA loop behind."""
@@ -173,7 +175,7 @@ def _notice(
         for url in sorted(waiting):
             try:
                 state = client.request(url, "/patroni")
-            except (AbsentError, FailedError):
+            except (UnreachableError, FailedError):
                 state = {}
             if state.get("pending_restart"):
                 waiting.discard(url)

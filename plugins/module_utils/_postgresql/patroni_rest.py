@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    AbsentError,
     FailedError,
-    LostError,
+    ResponseLostError,
     UnavailableError,
+    UnreachableError,
 )
 
-__all__ = ["AbsentError", "Client", "FailedError", "LostError", "UnavailableError"]
+__all__ = ["Client", "FailedError", "ResponseLostError", "UnavailableError", "UnreachableError"]
 
 
 class Client(rest.Client):

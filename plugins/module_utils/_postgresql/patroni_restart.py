@@ -38,7 +38,7 @@ class Adapter(guard.Adapter, Protocol):
         """Restart PostgreSQL on a member and wait for completion."""
 
 
-def _moves(member: Member) -> set[str]:
+def _limit_changes(member: Member) -> set[str]:
     """Return whether a restart leaves order-sensitive limits `raised` or `lowered`; both if unknown."""
     if not member.pending:
         return {"raised", "lowered"} if member.pending_restart else set()
@@ -50,12 +50,12 @@ def _moves(member: Member) -> set[str]:
     return directions
 
 
-def in_place(member: Member) -> bool:
+def restarts_in_place(member: Member) -> bool:
     """Return whether a leader must restart without a switchover, because standbys cannot have lower limits."""
-    return _moves(member) == {"lowered"}
+    return _limit_changes(member) == {"lowered"}
 
 
-def due(state: State) -> str:
+def next_to_restart(state: State) -> str:
     """Return the next member to restart, or an empty string if no restart is pending.
 
     Standbys restart before the leader unless a limit is lowered: a standby cannot start with less than its primary.
@@ -63,14 +63,14 @@ def due(state: State) -> str:
     pending = [member for _, member in sorted(state.members.items()) if member.pending_restart]
     leader = next((member for member in pending if member.role in LEADERS), None)
     standbys = [member for member in pending if member is not leader]
-    if leader and "raised" in _moves(leader):
-        standbys = [member for member in standbys if "raised" in _moves(member)]
-    elif leader and in_place(leader):
+    if leader and "raised" in _limit_changes(leader):
+        standbys = [member for member in standbys if "raised" in _limit_changes(member)]
+    elif leader and restarts_in_place(leader):
         return leader.name
     return standbys[0].name if standbys else leader.name if leader else ""
 
 
-def first(state: State, restart: Restart) -> str:
+def first_to_restart(state: State, restart: Restart) -> str:
     """Return the first member to restart for a change that is not written yet; empty if there is no leader.
 
     This is a standby, unless limits are only lowered.
@@ -80,7 +80,7 @@ def first(state: State, restart: Restart) -> str:
     return leader if restart.order == "primary_first" or not standbys else standbys[0]
 
 
-def carry_out(
+def rolling_restart(
     adapter: Adapter, lock: Callable[[str], Lock], timeout: float, clock: wait.Clock = wait.REAL
 ) -> list[str]:
     """Restart each member with a pending restart, under the guard; `lock` creates the lock for a member.
@@ -91,13 +91,13 @@ def carry_out(
     attempts: Counter[str] = Counter()
     while True:
         state = adapter.load()
-        name = due(state)
+        name = next_to_restart(state)
         if not name:
             return actions
         attempts[name] += 1
         if attempts[name] > ATTEMPTS:
             raise Failed(f"{name} still has a pending restart after {ATTEMPTS} restarts")
-        request = guard.Stop(name, leader=not in_place(state.members[name]), timeout=timeout)
+        request = guard.Stop(name, leader=not restarts_in_place(state.members[name]), timeout=timeout)
         successor = guard.stop(adapter, lock(name), request, functools.partial(_restart, adapter, name), clock)
         actions.extend([f"switch over from {name} to {successor}"] if successor else [])
         actions.append(f"restart {name}")

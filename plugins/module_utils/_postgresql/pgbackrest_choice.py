@@ -86,7 +86,7 @@ class Repository:
 
 
 @dataclass(frozen=True)
-class Lineage:
+class TimelineHistory:
     """The timeline that recovery follows, and the LSN at which it branched off each ancestor timeline."""
 
     timeline: int
@@ -101,12 +101,12 @@ class Lineage:
 
 
 @dataclass(frozen=True)
-class Stock:
+class Catalog:
     """The repository contents for one stanza. `lineages` covers the systems that have more than one timeline."""
 
     repositories: Sequence[Repository] = ()
     backups: Sequence[Backup] = ()
-    lineages: Mapping[str, Lineage] = field(default_factory=dict)
+    lineages: Mapping[str, TimelineHistory] = field(default_factory=dict)
 
     def holds(self, backup: Backup) -> bool:
         """Return whether the backup can be recovered to the end of its system's timeline."""
@@ -164,7 +164,7 @@ def parse_target(
     return Target(kind, value, exclusive, timeline)
 
 
-def parse_info(text: str, stanza: str) -> Stock:
+def parse_info(text: str, stanza: str) -> Catalog:
     """Parse the repositories and backups from `pgbackrest info` output. Raises Failed if the output is invalid."""
     try:
         info = json.loads(text, strict=False)  # with a wrong key, error messages quote arbitrary bytes
@@ -189,7 +189,7 @@ def parse_info(text: str, stanza: str) -> Stock:
         )
         for entry in stanza_info.get("repo", ())
     ]
-    return Stock(tuple(repositories), tuple(_backup(entry, systems) for entry in stanza_info.get("backup", ())))
+    return Catalog(tuple(repositories), tuple(_backup(entry, systems) for entry in stanza_info.get("backup", ())))
 
 
 def _problem(status: Mapping[str, Any]) -> str:
@@ -219,16 +219,16 @@ def parse_lsn(text: str) -> int:
     return (int(high, 16) << 32 | int(low, 16)) if slash else 0
 
 
-def parse_history(timeline: int, text: str) -> Lineage:
+def parse_history(timeline: int, text: str) -> TimelineHistory:
     """Parse a timeline history file.
 
     Each line is `<parent timeline> <switchpoint LSN> <reason>` (PostgreSQL, access/transam/timeline.c).
     """
     lines = (line.split() for line in text.splitlines() if not line.startswith("#"))
-    return Lineage(timeline, {int(columns[0]): parse_lsn(columns[1]) for columns in lines if len(columns) > 1})
+    return TimelineHistory(timeline, {int(columns[0]): parse_lsn(columns[1]) for columns in lines if len(columns) > 1})
 
 
-def choose(target: Target, stock: Stock, label: str | None = None) -> Backup:
+def select_backup(target: Target, stock: Catalog, label: str | None = None) -> Backup:
     """Select the latest intact backup that ends before the target and from which the target is reachable.
 
     `label` selects that backup instead, even if it is damaged. If several repositories have the backup, the lowest
@@ -272,7 +272,7 @@ def _labels(backups: Iterable[Backup]) -> list[str]:
     return sorted({one.label for one in backups}, reverse=True)
 
 
-def arguments(target: Target, backup: Backup) -> list[str]:
+def restore_options(target: Target, backup: Backup) -> list[str]:
     """Return the options for `pgbackrest restore`. Recovery pauses at the target; promotion is a separate step.
 
     The latest state has no target to pause at, so it uses a standby without a primary, which replays all WAL and waits.

@@ -16,8 +16,8 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.alone import alone
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import exclusive_lock
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 
 CONFIGURATIONS = "/etc/pgbackrest/stores"
 #: The lock that the backup script holds while it runs.
@@ -25,8 +25,8 @@ LOCK = Path("/var/lib/holdfast/postgresql-backup/run.lock")
 _COPY = ".copy"
 #: pgBackRest's exit codes for a wrong passphrase: CryptoError, or FormatError if the padding is valid by chance; and
 #: FileMissingError, if a file is lost but its `.copy` is not.
-_WRONG = (95, 29, 55)
-_BEGINNING = "[backrest]\n"
+_WRONG_PASSPHRASE_CODES = (95, 29, 55)
+_HEADER = "[backrest]\n"
 
 
 @dataclass(frozen=True)
@@ -58,7 +58,7 @@ class Repository:
     def get(self, file: str, passphrase: str) -> str | None:
         """Return a file's content, or None if the passphrase is wrong. Raises Failed, also if the file is missing."""
         result = self._run("repo-get", file, passphrase)
-        if result.status in _WRONG or (not result.status and not result.out.startswith(_BEGINNING)):
+        if result.status in _WRONG_PASSPHRASE_CODES or (not result.status and not result.out.startswith(_HEADER)):
             return None
         if result.status:
             raise Failed(f"store {self.store}: {file}: {' '.join((result.out + result.err).split())[-300:]}")
@@ -81,7 +81,7 @@ class Repository:
             raise Failed(f"store {self.store}: {' '.join((result.out + result.err).split())[-300:]}")
         return "backup.info" in result.out.split()
 
-    def _run(self, command: str, path: str, passphrase: str, text: str = "") -> Done:
+    def _run(self, command: str, path: str, passphrase: str, text: str = "") -> CommandResult:
         argv = ["runuser", "-u", "postgres", "--", "pgbackrest", f"--config={CONFIGURATIONS}/{self.store}.conf"]
         argv += [f"--stanza={self.stanza}", "--log-level-console=off", "--log-level-stderr=warn", command, path]
         # The environment takes precedence over the configuration file.
@@ -100,7 +100,7 @@ def ensure(repository: Repository, passphrases: Passphrases, *, check: bool) -> 
     for file in repository.files:
         desired = {file + _COPY: passphrases.other or passphrases.current, file: passphrases.current}
         contents = {name: repository.get(name, passphrase) for name, passphrase in desired.items()}
-        text = contents[file] or said(repository, file, passphrases)
+        text = contents[file] or decrypt_with_any(repository, file, passphrases)
         for name, passphrase in desired.items():
             if contents[name] != text:
                 changed = True
@@ -109,7 +109,7 @@ def ensure(repository: Repository, passphrases: Passphrases, *, check: bool) -> 
     return changed
 
 
-def said(repository: Repository, file: str, passphrases: Passphrases) -> str:
+def decrypt_with_any(repository: Repository, file: str, passphrases: Passphrases) -> str:
     """Decrypt a file with any known passphrase, falling back to its `.copy`. Raises Failed."""
     for name in (file, file + _COPY):
         for passphrase in passphrases.known:
@@ -119,7 +119,7 @@ def said(repository: Repository, file: str, passphrases: Passphrases) -> str:
     raise Failed(f"store {repository.store}: {file}: no passphrase of the secret decrypts it; nothing was changed")
 
 
-def closed(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
+def check_accepted(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
     """Yield a problem for each required passphrase that fails to decrypt a file. Raises Failed."""
     for file in repository.files if repository.exists() else ():
         for passphrase in (passphrases.current, passphrases.other):
@@ -127,23 +127,23 @@ def closed(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
                 yield f"store {repository.store}: {file}: a required passphrase does not decrypt it"
 
 
-def still_open(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
+def check_retired(repository: Repository, passphrases: Passphrases) -> Iterator[str]:
     """Yield a problem for each file that the retired passphrase still decrypts. Raises Failed."""
     for file in repository.files if passphrases.retired else ():
         if any(repository.get(name, passphrases.retired) is not None for name in (file, file + _COPY)):
             yield f"store {repository.store}: {file}: the old passphrase still decrypts it"
 
 
-def no_copy_is_made(seconds: float) -> AbstractContextManager[None]:
+def backup_lock(seconds: float) -> AbstractContextManager[None]:
     """Wait for a running backup on this member and block new ones. Raises Failed after `seconds`."""
     busy = (
         f"a backup has been running for more than {seconds:.0f} s; rerun when it has finished, or wait longer with "
         "postgresql_rotation_drain"
     )
-    return alone(LOCK, busy, seconds)
+    return exclusive_lock(LOCK, busy, seconds)
 
 
-def leads(socket: str, port: int) -> bool:
+def is_leader(socket: str, port: int) -> bool:
     """Return whether the local server is the leader, which takes the backups; False if it is down."""
     argv = ["runuser", "-u", "postgres", "--", "psql", "-XAtq", "-h", socket, "-p", str(port), "-d", "postgres"]
     return run([*argv, "-c", "SELECT pg_is_in_recovery()"], check=False, timeout=30).out.strip() == "f"

@@ -26,7 +26,7 @@ _BODY = """
 """
 
 #: Reads the function's state as one row: its comment, whether the user can call it, and whether PUBLIC can.
-READING = f"""
+STATE_QUERY = f"""
 SELECT obj_description(p.oid, 'pg_proc'), has_function_privilege(%(user)s, p.oid, 'EXECUTE')
     AND has_schema_privilege(%(user)s, p.pronamespace, 'USAGE'),
     EXISTS (SELECT FROM aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) a WHERE a.grantee = 0)

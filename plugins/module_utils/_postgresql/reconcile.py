@@ -18,7 +18,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import plan, validate
 
 
-class Door:
+class Connector:
     """Opens sessions on the leader, using the first password that it accepts."""
 
     def __init__(self, params: Mapping[str, Any]) -> None:
@@ -63,7 +63,7 @@ class Door:
                     break
         return None, None
 
-    def everywhere(self) -> Iterator[tuple[str, Any]]:
+    def member_sessions(self) -> Iterator[tuple[str, Any]]:
         """Yield a session on each member, leader or replica. Unreachable members are recorded in `silent`."""
         for host in self.members:
             session, _password = self._open(
@@ -75,7 +75,7 @@ class Door:
             with contextlib.closing(session):
                 yield host, session
 
-    def renew(self, check: bool) -> list[Statement]:
+    def update_password(self, check: bool) -> list[Statement]:
         """Set the current password if the server still has another one, and return the statement."""
         self.connect(None).close()
         if self.passwords == [self.password]:
@@ -88,11 +88,11 @@ class Door:
         return statements
 
 
-def lookup(connect: server.Connect, user: str | None) -> list[Statement]:
+def plan_pool_function(connect: server.Connect, user: str | None) -> list[Statement]:
     """Return the statements for the pooler's function; none if no pooler is declared or it is up to date."""
     if user is None:
         return []
-    return pool.plan(server.rows(connect, pool.DATABASE, pool.READING, {"user": user}), user)
+    return pool.plan(server.rows(connect, pool.DATABASE, pool.STATE_QUERY, {"user": user}), user)
 
 
 def reconcile(
@@ -107,13 +107,13 @@ def reconcile(
         validate(actual, desired)
         if pool_user and pool_user not in actual.roles:
             return plan(actual, desired) + pool.plan([], pool_user)
-        return plan(actual, desired) + lookup(connect, pool_user)
+        return plan(actual, desired) + plan_pool_function(connect, pool_user)
     executed: list[Statement] = []
-    with server.only_one(connect, driver.Error):
+    with server.advisory_lock(connect, driver.Error):
         for _attempt in range(4):
             actual = server.read(connect, desired, members)
             validate(actual, desired)
-            statements = plan(actual, desired) or lookup(connect, pool_user)
+            statements = plan(actual, desired) or plan_pool_function(connect, pool_user)
             if not statements:
                 return executed
             server.execute(connect, statements, driver.Error)

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
+from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 
@@ -54,13 +54,13 @@ RECOVERY_SETTINGS = (
     "recovery_target_timeline",
     "recovery_target_xid",
 )
-_LAST_WORDS = re.compile(r"FATAL|PANIC|ERROR|invalid|could not", re.IGNORECASE)
-_STARVED = re.compile(r"waiting for WAL to become available at ([0-9A-F]+/[0-9A-F]+)")
+_ERROR_LINE = re.compile(r"FATAL|PANIC|ERROR|invalid|could not", re.IGNORECASE)
+_WAITING_FOR_WAL = re.compile(r"waiting for WAL to become available at ([0-9A-F]+/[0-9A-F]+)")
 _NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 
 @dataclass(frozen=True)
-class Place:
+class Instance:
     """A recovery server instance: its binary and data directories, systemd unit and pgBackRest stanza."""
 
     bin: str
@@ -95,7 +95,7 @@ class Place:
 
 
 @dataclass(frozen=True)
-class Reached:
+class RecoveryPosition:
     """The recovery position: last commit time (ISO format in UTC, empty if there was none), LSN and timeline."""
 
     time: str
@@ -110,13 +110,13 @@ def parse_controldata(text: str) -> dict[str, str]:
     return {key.strip(): value.strip() for key, colon, value in pairs if colon}
 
 
-def controldata(place: Place) -> dict[str, str]:
+def controldata(place: Instance) -> dict[str, str]:
     """Return the control file data of the data directory; empty if there is no control file."""
     result = run([f"{place.bin}/pg_controldata", "-D", place.data], check=False)
     return parse_controldata(result.out) if result.status == 0 else {}
 
 
-def settings(place: Place, control: Mapping[str, str], today: Mapping[str, Any], hba: str) -> dict[str, str]:
+def settings(place: Instance, control: Mapping[str, str], today: Mapping[str, Any], hba: str) -> dict[str, str]:
     """Return the command-line settings, which override all configuration files in the backup.
 
     They disable network access, streaming and synchronous replication. Each standby minimum is set to the higher of
@@ -155,7 +155,7 @@ def settings(place: Place, control: Mapping[str, str], today: Mapping[str, Any],
     return overrides
 
 
-def judge(words: str, target: choice.Target) -> str:
+def explain_failure(words: str, target: choice.Target) -> str:
     """Explain from the server's last log lines why recovery ended before its target."""
     if _NOT_REACHED in words:
         if target.kind == "time":
@@ -164,24 +164,24 @@ def judge(words: str, target: choice.Target) -> str:
                 "committed after that time; in the latter case, restore the latest state"
             )
         return f"{target} was not found in the WAL after this backup; if it is earlier, select an older backup (set)"
-    lines = [line for line in words.splitlines() if _LAST_WORDS.search(line)]
+    lines = [line for line in words.splitlines() if _ERROR_LINE.search(line)]
     return "recovery failed: " + ("; ".join(lines[-4:]) or words[-500:] or "the server logged nothing")
 
 
-def information(place: Place, target: choice.Target) -> choice.Stock:
+def read_catalog(place: Instance, target: choice.Target) -> choice.Catalog:
     """Read the repository contents and the timeline histories for the target. Raises Failed if pgBackRest fails."""
     result = run(place.pgbackrest("--output=json", "info"), check=False, timeout=300)
     if result.status:
         raise Failed(f"pgbackrest info: {' '.join((result.err or result.out).split())[-800:]}")
     catalog = choice.parse_info(result.out, place.stanza)
     systems = {one.system for one in catalog.backups}
-    histories = {system: lineage(place, target, catalog.repositories, system) for system in systems}
+    histories = {system: read_timeline_history(place, target, catalog.repositories, system) for system in systems}
     return replace(catalog, lineages={system: one for system, one in histories.items() if one})
 
 
-def lineage(
-    place: Place, target: choice.Target, repositories: Iterable[choice.Repository], system: str
-) -> choice.Lineage | None:
+def read_timeline_history(
+    place: Instance, target: choice.Target, repositories: Iterable[choice.Repository], system: str
+) -> choice.TimelineHistory | None:
     """Return the history of the target or latest timeline; None if only timeline 1 exists, which has no history.
 
     A repository that was down during a failover lacks the new history file, so all repositories are queried.
@@ -196,14 +196,14 @@ def lineage(
                     history_files[int(name[:8], 16)] = one.key, f"{path}/{name}"
     timeline = target.timeline or max(history_files, default=1)
     if timeline == 1:
-        return choice.Lineage(1) if target.timeline else None
+        return choice.TimelineHistory(1) if target.timeline else None
     if timeline not in history_files:
-        return choice.Lineage(timeline)
+        return choice.TimelineHistory(timeline)
     repo, path = history_files[timeline]
     return choice.parse_history(timeline, run(place.pgbackrest(f"--repo={repo}", "repo-get", path), timeout=120).out)
 
 
-def fetch(place: Place, target: choice.Target, backup: choice.Backup, timeout: float) -> float:
+def fetch(place: Instance, target: choice.Target, backup: choice.Backup, timeout: float) -> float:
     """Restore a backup's files and return the duration in seconds. Existing identical files are kept (--delta).
 
     Raises Failed with pgBackRest's error.
@@ -216,7 +216,7 @@ def fetch(place: Place, target: choice.Target, backup: choice.Backup, timeout: f
             remove(leftover)
         (data / "postmaster.pid").unlink(missing_ok=True)
     started = time.monotonic()
-    options = choice.arguments(target, backup)
+    options = choice.restore_options(target, backup)
     argv = place.pgbackrest(f"--pg1-path={place.data}", *options, *(["--delta"] if use_delta else []), "restore")
     result = run(argv, check=False, timeout=timeout)
     if result.status:
@@ -230,14 +230,14 @@ def fetch(place: Place, target: choice.Target, backup: choice.Backup, timeout: f
     return time.monotonic() - started
 
 
-def active(unit: str) -> bool:
+def is_active(unit: str) -> bool:
     """Return whether the unit is active."""
     return run(["systemctl", "is-active", "--quiet", unit], check=False).status == 0
 
 
-def start(place: Place, today: Mapping[str, Any]) -> None:
+def start(place: Instance, today: Mapping[str, Any]) -> None:
     """Start the server unless it is already running."""
-    if active(place.unit):
+    if is_active(place.unit):
         return
     access = Path("/var/lib/holdfast") / place.unit
     access.mkdir(mode=0o755, parents=True, exist_ok=True)
@@ -266,16 +266,16 @@ def start(place: Place, today: Mapping[str, Any]) -> None:
     )
 
 
-def stop(place: Place) -> None:
+def stop(place: Instance) -> None:
     """Stop the server if it is running."""
     run(["systemctl", "stop", place.unit], check=False, timeout=400)
     run(["systemctl", "reset-failed", place.unit], check=False)
 
 
-def words(unit: str) -> str:
+def recent_log(unit: str) -> str:
     """Return the server's last log lines since its latest start."""
     invocation_id = run(["systemctl", "show", "-P", "InvocationID", unit], check=False).out.strip()
-    return last_words(unit, 60, invocation_id)
+    return last_log_lines(unit, 60, invocation_id)
 
 
 def query(session: Any, sql: str, arguments: Sequence[Any] | None = None) -> Any:
@@ -285,7 +285,7 @@ def query(session: Any, sql: str, arguments: Sequence[Any] | None = None) -> Any
         return cursor.fetchone() if cursor.description else None
 
 
-_STANDING = """
+_PROGRESS_QUERY = """
 SELECT pg_is_in_recovery(),
        CASE WHEN pg_is_in_recovery() THEN pg_get_wal_replay_pause_state() END,
        coalesce(to_char(pg_last_xact_replay_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'), ''),
@@ -297,7 +297,7 @@ SELECT pg_is_in_recovery(),
 _INSUFFICIENT = "insufficient parameter settings"
 
 
-def outgrown(control: Mapping[str, str], running: Mapping[str, str]) -> list[str]:
+def insufficient_settings(control: Mapping[str, str], running: Mapping[str, str]) -> list[str]:
     """Return the settings that the WAL has raised above the running server's values.
 
     control: pg_controldata output, which tracks the WAL. Such a server pauses or exits before its target.
@@ -306,14 +306,14 @@ def outgrown(control: Mapping[str, str], running: Mapping[str, str]) -> list[str
 
 
 def wait(
-    place: Place,
+    place: Instance,
     target: choice.Target,
     connect: Callable[[], Any],
     error: type[Exception],
     *,
     timeout: float,
     today: Mapping[str, Any],
-) -> Reached:
+) -> RecoveryPosition:
     """Wait until recovery reaches its target or, for the latest state, the end of the WAL.
 
     If the WAL raises a standby minimum, the server is restarted with the new value. today: the current parameters to
@@ -339,16 +339,16 @@ def wait(
             session = connect()
             try:
                 recovering, pause, last_commit, lsn, event, checkpoint, running = query(
-                    session, _STANDING, [list(MINIMUMS)]
+                    session, _PROGRESS_QUERY, [list(MINIMUMS)]
                 )
             finally:
                 session.close()
         except error:
-            if not active(place.unit):
-                if _INSUFFICIENT in words(place.unit) and restart_with_new_limits():
+            if not is_active(place.unit):
+                if _INSUFFICIENT in recent_log(place.unit) and restart_with_new_limits():
                     continue
-                raise Failed(judge(words(place.unit), target)) from None
-            missing_wal = _STARVED.search(words(place.unit))
+                raise Failed(explain_failure(recent_log(place.unit), target)) from None
+            missing_wal = _WAITING_FOR_WAL.search(recent_log(place.unit))
             if missing_wal:
                 raise Failed(
                     f"the backup cannot reach consistency: the WAL at {missing_wal[1]}, written during the backup, "
@@ -356,8 +356,13 @@ def wait(
                 ) from None
             time.sleep(0.3)
             continue
-        position = Reached(last_commit, lsn or "", checkpoint or 0, "recovered" if recovering else "promoted")
-        if recovering and pause == "paused" and outgrown(controldata(place), running) and restart_with_new_limits():
+        position = RecoveryPosition(last_commit, lsn or "", checkpoint or 0, "recovered" if recovering else "promoted")
+        if (
+            recovering
+            and pause == "paused"
+            and insufficient_settings(controldata(place), running)
+            and restart_with_new_limits()
+        ):
             continue
         if not recovering:
             return position
@@ -371,13 +376,15 @@ def wait(
     )
 
 
-def replayed_timeline(place: Place) -> int:
+def replayed_timeline(place: Instance) -> int:
     """Return the timeline of the last replayed record; SQL reports only that of the last restartpoint."""
     access = f"host={place.sockets} port={place.port} user=postgres dbname=postgres replication=database"
     return int(run([f"{place.bin}/psql", "-XAtq", "-d", access, "-c", "IDENTIFY_SYSTEM"]).out.split("|")[1])
 
 
-def complete(reached: Reached, repositories: Sequence[choice.Repository], backup: choice.Backup, timeline: int) -> str:
+def check_wal_complete(
+    reached: RecoveryPosition, repositories: Sequence[choice.Repository], backup: choice.Backup, timeline: int
+) -> str:
     """Return an error if recovery ended before the latest WAL in any repository, or else an empty string.
 
     PostgreSQL treats a missing or corrupt segment, or an inaccessible newer timeline, as the end of the WAL.

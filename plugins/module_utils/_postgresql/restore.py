@@ -47,7 +47,7 @@ class Operation:
     newest_wal: Mapping[str, str] = field(default_factory=dict)
 
     @property
-    def over(self) -> bool:
+    def is_committed(self) -> bool:
         """Whether the restore can no longer be rolled back."""
         return PHASES.index(self.phase) >= PHASES.index(COMMITTED)
 
@@ -57,7 +57,7 @@ class Operation:
 
 
 @dataclass(frozen=True)
-class Look:
+class MemberState:
     """The local state of one member.
 
     data: `none`, `partial` (an interrupted restore) or `cluster`. system: the system identifier. position: timeline
@@ -106,13 +106,15 @@ def write(path: Path, operation: Operation) -> None:
     durable.write(path, json.dumps(dump(operation)))
 
 
-def look_from(data: Mapping[str, Any]) -> Look:
+def load_member_state(data: Mapping[str, Any]) -> MemberState:
     """Deserialize a member state."""
     operation = data.get("operation")
-    return Look(**{**data, "position": tuple(data["position"]), "operation": load(operation) if operation else None})
+    return MemberState(
+        **{**data, "position": tuple(data["position"]), "operation": load(operation) if operation else None}
+    )
 
 
-def pending(states: Iterable[Look]) -> Operation | None:
+def pending(states: Iterable[MemberState]) -> Operation | None:
     """Return the unfinished operation, if any. Raises Failed if there is more than one."""
     operations = [member.operation for member in states if member.operation]
     if len(operations) > 1:
@@ -127,7 +129,7 @@ def resume(operation: Operation, target: choice.Target) -> Operation:
     if operation.target != target:
         advice = (
             "it is already promoted: complete it with the same target"
-            if operation.over
+            if operation.is_committed
             else "complete it with the same target, or abort it first (postgresql_restore_abandon=true)"
         )
         raise Failed(
@@ -137,7 +139,7 @@ def resume(operation: Operation, target: choice.Target) -> Operation:
     return operation
 
 
-def place(states: Sequence[Look], leader: str | None) -> tuple[str, bool]:
+def select_member(states: Sequence[MemberState], leader: str | None) -> tuple[str, bool]:
     """Return the member to restore on, and whether its data must be moved aside.
 
     The member with the latest data is preserved for rollback: the leader or, if there is none, the member with the
@@ -154,7 +156,7 @@ def place(states: Sequence[Look], leader: str | None) -> tuple[str, bool]:
     return states[0].name, bool(with_data)
 
 
-def room(member: Look, backup: choice.Backup, keep: bool) -> None:
+def check_disk_space(member: MemberState, backup: choice.Backup, keep: bool) -> None:
     """Raise Failed if the backup does not fit on the disk or the old data cannot be moved aside."""
     if keep and member.mounted:
         raise Failed(
@@ -170,11 +172,11 @@ def room(member: Look, backup: choice.Backup, keep: bool) -> None:
 
 
 def plan(
-    looks: Sequence[Look],
+    looks: Sequence[MemberState],
     wanted_members: Sequence[str],
     leader: str | None,
     target: choice.Target,
-    stock: choice.Stock,
+    stock: choice.Catalog,
     *,
     label: str | None = None,
 ) -> Operation:
@@ -189,17 +191,19 @@ def plan(
     in_progress = pending(looks)
     if in_progress:
         return resume(in_progress, target)
-    backup = choice.choose(target, stock, label)
-    host, keep = place(looks, leader)
-    room(next(member for member in looks if member.name == host), backup, keep)
-    return Operation(host, target, backup, keep, started=time.time(), newest_wal=newest(stock, backup))
+    backup = choice.select_backup(target, stock, label)
+    host, keep = select_member(looks, leader)
+    check_disk_space(next(member for member in looks if member.name == host), backup, keep)
+    return Operation(
+        host, target, backup, keep, started=time.time(), newest_wal=latest_wal_by_repository(stock, backup)
+    )
 
 
-def newest(catalog: choice.Stock, backup: choice.Backup) -> dict[str, str]:
+def latest_wal_by_repository(catalog: choice.Catalog, backup: choice.Backup) -> dict[str, str]:
     """Return the latest WAL segment of the backup's cluster in each readable repository."""
     return {str(one.key): one.newest_wal.get(backup.system, "") for one in catalog.repositories if not one.problem}
 
 
-def foreign(member: Look, system: str) -> bool:
+def has_unusable_data(member: MemberState, system: str) -> bool:
     """Return whether a member's data must be removed because it is incomplete or from another cluster."""
     return member.data == "partial" or (member.data == "cluster" and member.system != system)

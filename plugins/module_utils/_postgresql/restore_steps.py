@@ -13,11 +13,11 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import alone, guard_options, member
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, host_lock, member
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_words
+from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, guard, patroni_rest, scram
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
@@ -45,13 +45,13 @@ ARCHIVE_SECONDS = 60
 BUSY = ("creating replica", "starting", "rewinding", "running pg_rewind", "custom bootstrap")
 
 
-def place(params: Mapping[str, Any]) -> server.Place:
+def recovery_instance(params: Mapping[str, Any]) -> server.Instance:
     """Return this member's recovery server instance."""
     memory = str(params["parameters"].get("shared_buffers", "128MB"))
-    return server.Place(params["bin_dir"], params["data_dir"], UNIT, params["stanza"], params["port"], memory=memory)
+    return server.Instance(params["bin_dir"], params["data_dir"], UNIT, params["stanza"], params["port"], memory=memory)
 
 
-def connector(instance: server.Place) -> Callable[[], Any]:
+def connector(instance: server.Instance) -> Callable[[], Any]:
     """Return a function that opens a session on the recovery server."""
 
     def connect() -> Any:
@@ -69,19 +69,19 @@ def connector(instance: server.Place) -> Callable[[], Any]:
     return connect
 
 
-def aside(params: Mapping[str, Any]) -> Path:
+def preserved_data_dir(params: Mapping[str, Any]) -> Path:
     """Return the directory that preserves the old data in a single-member cluster."""
     return Path(params["data_dir"] + ".before-restore")
 
 
-def look(params: Mapping[str, Any]) -> rules.Look:
+def inspect_member(params: Mapping[str, Any]) -> rules.MemberState:
     """Return this member's local state."""
     data = Path(params["data_dir"])
-    control = server.controldata(place(params)) if (data / "global/pg_control").exists() else {}
+    control = server.controldata(recovery_instance(params)) if (data / "global/pg_control").exists() else {}
     operation = rules.read(RECORD)
     has_files = data.is_dir() and any(data.iterdir())
     existing = next(one for one in (data, *data.parents) if one.exists())
-    return rules.Look(
+    return rules.MemberState(
         name=params["guard"]["name"],
         data="cluster" if control else "partial" if has_files else "none",
         system=control.get("Database system identifier", ""),
@@ -97,7 +97,7 @@ def look(params: Mapping[str, Any]) -> rules.Look:
     )
 
 
-def cluster(given: Mapping[str, Any]) -> list[dict[str, Any]]:
+def cluster_members(given: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the members as Patroni reports them; empty if no member responds."""
     try:
         return list(guard.client(given["guard"]).first("/cluster")[1].get("members", ()))
@@ -105,7 +105,7 @@ def cluster(given: Mapping[str, Any]) -> list[dict[str, Any]]:
         return []
 
 
-def leading(members: list[dict[str, Any]]) -> dict[str, Any] | None:
+def running_leader(members: list[dict[str, Any]]) -> dict[str, Any] | None:
     """Return the running leader, or None."""
     return next((one for one in members if one.get("role") == "leader" and one.get("state") == "running"), None)
 
@@ -136,9 +136,11 @@ def archive_now(params: Mapping[str, Any], leader: Mapping[str, Any]) -> str:
     return f"the leader {leader['name']} did not archive {segment} within {ARCHIVE_SECONDS} s"
 
 
-def halt(params: Mapping[str, Any]) -> None:
+def stop_member(params: Mapping[str, Any]) -> None:
     """Stop Patroni and PostgreSQL on this member and prevent them from starting."""
-    alone.hold("postgresql", [PATRONI], way_back="run it with postgresql_restore_abandon=true: all is as before then")
+    host_lock.hold(
+        "postgresql", [PATRONI], way_back="run it with postgresql_restore_abandon=true: all is as before then"
+    )
     run(["systemctl", "disable", PATRONI], check=False)
     run(["systemctl", "stop", PATRONI], timeout=300, check=False)
     run(["systemctl", "mask", PATRONI])
@@ -146,11 +148,11 @@ def halt(params: Mapping[str, Any]) -> None:
     if pid.exists():
         pg_ctl = ["runuser", "-u", "postgres", "--", f"{params['bin_dir']}/pg_ctl", "-D", params["data_dir"]]
         result = run([*pg_ctl, "-m", "fast", "-w", "-t", "600", "stop"], check=False, timeout=700)
-        if result.status and server_runs(pid):
+        if result.status and is_server_running(pid):
             raise Failed(f"PostgreSQL failed to stop: {result.err.strip() or result.out.strip()}")
 
 
-def server_runs(pid: Path) -> bool:
+def is_server_running(pid: Path) -> bool:
     """Return whether the server in a PID file is running."""
     try:
         number = int(pid.read_text(encoding="utf-8").split()[0])
@@ -159,34 +161,34 @@ def server_runs(pid: Path) -> bool:
         return False
 
 
-def release() -> None:
+def start_patroni() -> None:
     """Unmask, enable and start Patroni."""
     run(["systemctl", "unmask", PATRONI])
     run(["systemctl", "enable", PATRONI])
     run(["systemctl", "reset-failed", PATRONI], check=False)
     run(["systemctl", "start", PATRONI], timeout=120)
-    alone.release([PATRONI])
+    host_lock.release([PATRONI])
 
 
-def lead(params: Mapping[str, Any]) -> None:
+def start_as_leader(params: Mapping[str, Any]) -> None:
     """Start Patroni on the member with the cluster's data and wait until it is the leader. Raises Failed."""
-    release()
+    start_patroni()
     deadline = time.monotonic() + 300
-    while (leading(cluster(params)) or {}).get("name") != params["guard"]["name"]:
+    while (running_leader(cluster_members(params)) or {}).get("name") != params["guard"]["name"]:
         if time.monotonic() > deadline:
-            raise Failed(f"this member did not become the Patroni leader within 300 s:\n{last_words(PATRONI)}")
+            raise Failed(f"this member did not become the Patroni leader within 300 s:\n{last_log_lines(PATRONI)}")
         time.sleep(0.5)
 
 
 def recover(params: Mapping[str, Any]) -> rules.Operation:
     """Restore this member and recover it to the target, where it stays paused."""
-    instance = place(params)
+    instance = recovery_instance(params)
     requested = rules.load(params["operation"])
     operation = rules.resume(rules.read(RECORD) or requested, requested.target)
     rules.write(RECORD, operation)
     if operation.phase == rules.FETCH:
-        halt(params)
-        data, preserved = Path(params["data_dir"]), aside(params)
+        stop_member(params)
+        data, preserved = Path(params["data_dir"]), preserved_data_dir(params)
         if operation.keep and not preserved.exists():
             with as_owner(data.parent):
                 data.rename(preserved)
@@ -196,7 +198,7 @@ def recover(params: Mapping[str, Any]) -> rules.Operation:
     if operation.phase in (rules.RECOVER, rules.REACHED):
         started = time.monotonic()
         server.start(instance, params["parameters"])
-        reached = stand(params, operation)
+        reached = wait_for_target(params, operation)
         if operation.phase == rules.RECOVER:
             operation = operation.after(rules.REACHED, recover=time.monotonic() - started)
             operation = replace(operation, reached=asdict(reached))
@@ -204,9 +206,9 @@ def recover(params: Mapping[str, Any]) -> rules.Operation:
     return operation
 
 
-def stand(params: Mapping[str, Any], operation: rules.Operation) -> server.Reached:
+def wait_for_target(params: Mapping[str, Any], operation: rules.Operation) -> server.RecoveryPosition:
     """Wait for recovery to reach the target, and verify the position."""
-    instance = place(params)
+    instance = recovery_instance(params)
     reached = server.wait(
         instance,
         operation.target,
@@ -219,16 +221,16 @@ def stand(params: Mapping[str, Any], operation: rules.Operation) -> server.Reach
         repositories = [
             choice.Repository(int(key), "", {operation.backup.system: wal}) for key, wal in operation.newest_wal.items()
         ]
-        problem = server.complete(reached, repositories, operation.backup, operation.target.timeline)
+        problem = server.check_wal_complete(reached, repositories, operation.backup, operation.target.timeline)
         if problem:
             raise Failed(problem)
     return reached
 
 
-def forget_keys(params: Mapping[str, Any]) -> None:
+def delete_dcs_keys(params: Mapping[str, Any]) -> None:
     """Delete the cluster's keys from etcd: the leader, the synchronous standbys and the history."""
     prefix = params["prefix"]
-    keys = {"key": client.text(prefix), "range_end": client.text(range_end(prefix))}
+    keys = {"key": client.encode_field(prefix), "range_end": client.encode_field(range_end(prefix))}
     guard_options.etcd(params["guard"]).post("kv/deleterange", keys)
 
 
@@ -247,7 +249,7 @@ def set_passwords(session: Any, passwords: Mapping[str, str], replication: str) 
             server.query(session, f"ALTER ROLE {role} LOGIN PASSWORD %s", [str(scram.make(password))])
 
 
-def keep(operation: rules.Operation) -> rules.Operation:
+def save(operation: rules.Operation) -> rules.Operation:
     """Write the record and return the operation."""
     rules.write(RECORD, operation)
     return operation
@@ -255,7 +257,7 @@ def keep(operation: rules.Operation) -> rules.Operation:
 
 def promote(params: Mapping[str, Any]) -> tuple[rules.Operation, str]:
     """Promote the member and start Patroni on it; return the operation and the system identifier."""
-    instance = place(params)
+    instance = recovery_instance(params)
     operation = rules.read(RECORD)
     if operation is None or operation.phase in (rules.FETCH, rules.RECOVER):
         raise Failed("no restore on this member has reached its target")
@@ -264,44 +266,45 @@ def promote(params: Mapping[str, Any]) -> tuple[rules.Operation, str]:
     if operation.phase in (rules.REACHED, rules.COMMITTED):
         if operation.target.kind == "newest":
             server.stop(instance)  # the other members have archived their final WAL since, so reread the repositories
-            catalog = server.information(instance, operation.target)
+            catalog = server.read_catalog(instance, operation.target)
             operation = replace(
-                operation, newest_wal={**operation.newest_wal, **rules.newest(catalog, operation.backup)}
+                operation,
+                newest_wal={**operation.newest_wal, **rules.latest_wal_by_repository(catalog, operation.backup)},
             )
         server.start(instance, params["parameters"])
-        reached = stand(params, operation)
+        reached = wait_for_target(params, operation)
         if reached.state != "promoted":
             operation = replace(operation, reached=asdict(reached))
-        operation = keep(operation.after(rules.COMMITTED))
+        operation = save(operation.after(rules.COMMITTED))
         connect = connector(instance)
         server.promote(connect)
         session = connect()
         set_passwords(session, params["passwords"], params["replication_user"])
         session.close()
-        operation = keep(operation.after(rules.PROMOTED, promote=time.monotonic() - started))
+        operation = save(operation.after(rules.PROMOTED, promote=time.monotonic() - started))
     if operation.phase == rules.PROMOTED:
         server.stop(instance)
-        forget_keys(params)
-        operation = keep(operation.after(rules.STARTING))
+        delete_dcs_keys(params)
+        operation = save(operation.after(rules.STARTING))
     if operation.phase == rules.STARTING:
-        lead(params)
-        operation = keep(operation.after(rules.LEADING, lead=time.monotonic() - started))
+        start_as_leader(params)
+        operation = save(operation.after(rules.LEADING, lead=time.monotonic() - started))
     return operation, server.controldata(instance).get("Database system identifier", "")
 
 
 def rejoin(params: Mapping[str, Any]) -> None:
     """Rejoin this member as a replica of the restored member."""
-    local = look(params)
+    local = inspect_member(params)
     if local.masked or local.data == "none":
-        if rules.foreign(local, params["system"]):
+        if rules.has_unusable_data(local, params["system"]):
             remove(Path(params["data_dir"]))
-        release()
-    alone.release([PATRONI])
+        start_patroni()
+    host_lock.release([PATRONI])
     deadline, last_progress = time.monotonic() + params["timeout"], time.monotonic()
     reinitialized = False
     while time.monotonic() < deadline:
-        members = {one["name"]: one for one in cluster(params)}
-        status, leader = members.get(params["guard"]["name"], {}), leading(list(members.values())) or {}
+        members = {one["name"]: one for one in cluster_members(params)}
+        status, leader = members.get(params["guard"]["name"], {}), running_leader(list(members.values())) or {}
         if status.get("state") == "streaming" and status.get("timeline") == leader.get("timeline"):
             return
         if status.get("state") in BUSY:
@@ -309,7 +312,7 @@ def rejoin(params: Mapping[str, Any]) -> None:
         elif time.monotonic() - last_progress > STUCK_SECONDS:
             if reinitialized:
                 raise Failed(
-                    f"{params['name']} is not replicating: {status or 'it is not a member'}\n{last_words(PATRONI)}"
+                    f"{params['name']} is not replicating: {status or 'it is not a member'}\n{last_log_lines(PATRONI)}"
                 )
             reinitialize(params)
             reinitialized, last_progress = True, time.monotonic()
@@ -319,7 +322,7 @@ def rejoin(params: Mapping[str, Any]) -> None:
 
 def reinitialize(params: Mapping[str, Any]) -> None:
     """Have Patroni reinitialize this member."""
-    api_url = next(one["api_url"] for one in cluster(params) if one["name"] == params["guard"]["name"])
+    api_url = next(one["api_url"] for one in cluster_members(params) if one["name"] == params["guard"]["name"])
     guard.client(params["guard"]).request(
         api_url.removesuffix("/patroni"), "/reinitialize", method="POST", body={"force": True}
     )
@@ -328,30 +331,30 @@ def reinitialize(params: Mapping[str, Any]) -> None:
 def finish(params: Mapping[str, Any]) -> bool:
     """Remove the record and the preserved data, and return whether a record existed."""
     existed = RECORD.exists()
-    remove(aside(params))
+    remove(preserved_data_dir(params))
     RECORD.unlink(missing_ok=True)
     return existed
 
 
 def abandon(params: Mapping[str, Any]) -> bool:
     """Roll back this member's changes from before the promotion, and return whether there were any."""
-    operation, local = rules.read(RECORD), look(params)
-    if operation and operation.over:
+    operation, local = rules.read(RECORD), inspect_member(params)
+    if operation and operation.is_committed:
         raise Failed(
             f"the restore is in phase {operation.phase} and cannot be rolled back; "
             "rerun it with the same target to complete it"
         )
     if operation:
-        server.stop(place(params))
-        data, preserved = Path(params["data_dir"]), aside(params)
-        control = server.controldata(place(params))
+        server.stop(recovery_instance(params))
+        data, preserved = Path(params["data_dir"]), preserved_data_dir(params)
+        control = server.controldata(recovery_instance(params))
         with as_owner(data.parent):
             if operation.phase != rules.FETCH or control == {} or preserved.exists():
                 shutil.rmtree(data, ignore_errors=True)  # Patroni reinitializes the member from the leader
             if preserved.exists():
                 preserved.rename(data)
     if local.masked:
-        release()
-    alone.release([PATRONI])
+        start_patroni()
+    host_lock.release([PATRONI])
     RECORD.unlink(missing_ok=True)
     return bool(operation) or local.masked

@@ -94,7 +94,7 @@ def wait(
     return remaining
 
 
-def told(sessions: Sequence[Session]) -> str:
+def describe(sessions: Sequence[Session]) -> str:
     """Describe the sessions: their number per user and source address."""
     counted = Counter(sessions)
     return ", ".join(

@@ -40,7 +40,7 @@ def grantee(role: str) -> str:
     return "PUBLIC" if role == PUBLIC else ident(role)
 
 
-def listed(privileges: Iterable[str]) -> str:
+def privilege_list(privileges: Iterable[str]) -> str:
     """Format privileges in a stable order."""
     return ", ".join(sorted(privileges))
 

@@ -23,18 +23,18 @@ from collections.abc import Callable, Iterator, Mapping
 from datetime import datetime, timezone
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc, scram
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.heirs import (
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.inherited_grants import (
     GRANTED_BY_SINCE,
-    Heirs,
-    granted_by,
-    memberships,
+    Regranter,
+    regrant_memberships,
+    revoke_granted_by,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
     FLAGS,
-    FRESH,
     MAINTAIN_SINCE,
     PRIVILEGES,
     PUBLIC,
+    TEMPLATE0,
     Acl,
     ActualDatabase,
     ActualRole,
@@ -45,23 +45,23 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
     DesiredError,
     Grant,
     Role,
+    SchemaObject,
     Server,
-    Thing,
     split_names,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import (
     Statement,
     grantee,
     ident,
-    listed,
     literal,
     plain,
+    privilege_list,
 )
 
 #: GRANT keywords for all objects of a kind, for a single object, and for ALTER DEFAULT PRIVILEGES.
 _ALL = {"tables": "ALL TABLES", "sequences": "ALL SEQUENCES", "functions": "ALL ROUTINES"}
 _ONE = {"tables": "TABLE", "sequences": "SEQUENCE", "functions": "ROUTINE"}
-_LATER = {"tables": "TABLES", "sequences": "SEQUENCES", "functions": "ROUTINES"}
+_DEFAULT_PRIVILEGES = {"tables": "TABLES", "sequences": "SEQUENCES", "functions": "ROUTINES"}
 #: Maximum number of objects in one REVOKE.
 _BATCH = 200
 _NONE: frozenset[str] = frozenset()
@@ -125,7 +125,7 @@ def _database_problems(server: Server, database: Database) -> Iterator[str]:
             f"enable them with ALTER DATABASE {ident(database.name)} ALLOW_CONNECTIONS true"
         )
     elif actual is not None:
-        yield from _unchangeable(where, database, actual, server.icu)
+        yield from _immutable_problems(where, database, actual, server.icu)
     lacking = [host for host, offer in server.offers.items() if database.locale in offer.lacks]
     if actual is None and lacking:
         yield (
@@ -144,7 +144,7 @@ def _database_problems(server: Server, database: Database) -> Iterator[str]:
             yield from _version_problems(server, f"{where}.extensions.{name}.version", name, extension.version)
         if extension.schema is not None and extension.schema not in {
             *database.schemas,
-            *server.contents.get(database.name, FRESH).schemas,
+            *server.contents.get(database.name, TEMPLATE0).schemas,
             "pg_catalog",
         }:
             yield f"{where}.extensions.{name}.schema: {extension.schema} does not exist; declare it under schemas"
@@ -158,7 +158,7 @@ def _version_problems(server: Server, where: str, name: str, version: str) -> It
             yield f"{where}: {version} is not available{place}; available versions: {', '.join(sorted(versions))}"
 
 
-def spelled(locale: str) -> str:
+def normalize_locale(locale: str) -> str:
     """Normalize a locale name, so that `en_US.utf8` and `en_US.UTF-8` compare equal."""
     language, dot, codeset = locale.partition(".")
     return language + dot + codeset.lower().replace("-", "")
@@ -169,10 +169,12 @@ def _same_locale(actual: ActualDatabase, locale: str, icu: Mapping[str, str]) ->
     if actual.provider == "icu":
         locale = icu.get(locale, locale)
         return actual.locales[0].lower().replace("_", "-") == locale.lower().replace("_", "-")
-    return all(spelled(item) == spelled(locale) for item in actual.locales)
+    return all(normalize_locale(item) == normalize_locale(locale) for item in actual.locales)
 
 
-def _unchangeable(where: str, database: Database, actual: ActualDatabase, icu: Mapping[str, str]) -> Iterator[str]:
+def _immutable_problems(
+    where: str, database: Database, actual: ActualDatabase, icu: Mapping[str, str]
+) -> Iterator[str]:
     hint = "it cannot be changed after creation: dump the data, drop the database and let it be recreated"
     if database.encoding is not None and database.encoding.upper().replace("-", "") != actual.encoding.replace("-", ""):
         yield f"{where}.encoding: the database exists with {actual.encoding}, not {database.encoding}; {hint}"
@@ -188,7 +190,7 @@ def _grant_problems(server: Server, desired: Desired, index: int, grant: Grant) 
     for key, roles in (("role", {grant.role}), ("default", grant.creators)):
         for role in sorted(roles - known):
             yield f"grants[{index}].{key}: {role} does not exist; declare it under roles"
-    objects = server.contents.get(grant.database, FRESH).things
+    objects = server.contents.get(grant.database, TEMPLATE0).things
     existing = {obj.name for obj in objects if (obj.schema, obj.kind) == (grant.schema, grant.kind)}
     for name in sorted(grant.names - existing):
         yield f"grants[{index}].names: {grant.schema}.{name} does not exist in {grant.database}"
@@ -237,15 +239,17 @@ def plan(server: Server, desired: Desired, verifier: Callable[[str], str] | None
     verifier: computes the SCRAM verifier of a password (with a random salt by default; tests use a fixed one).
     """
     make = verifier or (lambda password: str(scram.make(password)))
-    regranter = Heirs(server)
+    regranter = Regranter(server)
     return [
         *_roles(server, desired, make),
         *(_create_database(database) for name, database in desired.databases.items() if name not in server.databases),
         *(
             statement
             for database in desired.databases.values()
-            for statement in _inside(
-                _Wishes(server, desired, database, regranter), server, server.contents.get(database.name, FRESH)
+            for statement in _database_statements(
+                _DesiredGrants(server, desired, database, regranter),
+                server,
+                server.contents.get(database.name, TEMPLATE0),
             )
         ),
         *_removals(server, desired, regranter),
@@ -257,7 +261,7 @@ def _roles(server: Server, desired: Desired, make: Callable[[str], str]) -> Iter
         yield plain(f"CREATE ROLE {ident(owner)}")
     for name, role in desired.roles.items():
         actual = server.roles.get(name)
-        clauses = " ".join(_attribute_words(role.attributes, actual.attributes if actual else Attributes()))
+        clauses = " ".join(_attribute_clauses(role.attributes, actual.attributes if actual else Attributes()))
         if actual is None:
             yield plain(f"CREATE ROLE {ident(name)}{' WITH ' if clauses else ''}{clauses}")
         elif clauses:
@@ -271,12 +275,12 @@ def _roles(server: Server, desired: Desired, make: Callable[[str], str]) -> Iter
     if server.version >= GRANTED_BY_SINCE:
         for name in desired.roles.keys() & server.roles.keys():
             yield from _inheritance(desired.roles[name], server.roles[name])
-    yield from memberships(server, desired)
+    yield from regrant_memberships(server, desired)
     for name, role in desired.roles.items():
         yield from _memberships(server, role, server.roles.get(name, ActualRole(Attributes())))
 
 
-def _attribute_words(wanted: Attributes, actual: Attributes) -> Iterator[str]:
+def _attribute_clauses(wanted: Attributes, actual: Attributes) -> Iterator[str]:
     for flag, word in FLAGS.items():
         if getattr(wanted, flag) != getattr(actual, flag):
             yield word if getattr(wanted, flag) else f"NO{word}"
@@ -286,10 +290,10 @@ def _attribute_words(wanted: Attributes, actual: Attributes) -> Iterator[str]:
         if wanted.valid_until is None:
             yield "VALID UNTIL 'infinity'"
         else:
-            yield f"VALID UNTIL {literal(_moment(wanted.valid_until))}"
+            yield f"VALID UNTIL {literal(_timestamp(wanted.valid_until))}"
 
 
-def _moment(seconds: float) -> str:
+def _timestamp(seconds: float) -> str:
     return datetime.fromtimestamp(seconds, timezone.utc).isoformat()
 
 
@@ -328,7 +332,7 @@ def _memberships(server: Server, role: Role, actual: ActualRole) -> Iterator[Sta
     for group in sorted(role.member_of - actual.member_of.keys()):
         yield plain(f"GRANT {ident(group)} TO {ident(role.name)}")
     for group in sorted(actual.member_of.keys() - role.member_of):
-        yield from granted_by(server, role.name, group)
+        yield from revoke_granted_by(server, role.name, group)
         for grantor in sorted(actual.member_of[group]):
             by = f" GRANTED BY {ident(grantor)}" if server.version >= GRANTED_BY_SINCE else ""
             yield plain(f"REVOKE {ident(group)} FROM {ident(role.name)}{by}")
@@ -354,7 +358,7 @@ def _fresh_database(database: Database) -> ActualDatabase:
     return ActualDatabase(database.owner, "", "", (), database.connection_limit, acl)
 
 
-def _inside(desired_grants: _Wishes, server: Server, contents: Contents) -> Iterator[Statement]:
+def _database_statements(desired_grants: _DesiredGrants, server: Server, contents: Contents) -> Iterator[Statement]:
     """Yield the statements for one database, which run in one transaction."""
     database = desired_grants.database
     name = database.name
@@ -366,19 +370,21 @@ def _inside(desired_grants: _Wishes, server: Server, contents: Contents) -> Iter
     yield from _schemas(database, contents)
     yield from _extensions(database, contents)
 
-    acl = _owned(actual.acl, actual.owner, database.owner)
-    yield from _level(
+    acl = _acl_after_owner_change(actual.acl, actual.owner, database.owner)
+    yield from _container_grants(
         f"DATABASE {ident(name)}", name, acl, database.owner, desired_grants.on_database(), desired_grants
     )
     for schema, owner in database.schemas.items():
         old_owner, acl = contents.schemas.get(schema, (owner, {}))
-        acl = _owned(acl, old_owner, owner)
-        yield from _level(f"SCHEMA {ident(schema)}", name, acl, owner, desired_grants.on_schema(schema), desired_grants)
+        acl = _acl_after_owner_change(acl, old_owner, owner)
+        yield from _container_grants(
+            f"SCHEMA {ident(schema)}", name, acl, owner, desired_grants.on_schema(schema), desired_grants
+        )
     if "public" in contents.schemas.keys() - database.schemas.keys():
         owner, acl = contents.schemas["public"]
         acl = {PUBLIC: acl.get(PUBLIC, _NONE)}  # the schema is not declared, so other grantees are left alone
-        yield from _level('SCHEMA "public"', name, acl, owner, {}, desired_grants)
-    yield from _things(database, contents, desired_grants)
+        yield from _container_grants('SCHEMA "public"', name, acl, owner, {}, desired_grants)
+    yield from _object_grants(database, contents, desired_grants)
     yield from _defaults(database, contents, desired_grants)
 
 
@@ -404,10 +410,10 @@ def _extensions(database: Database, contents: Contents) -> Iterator[Statement]:
             yield plain(f"ALTER EXTENSION {ident(name)} UPDATE TO {literal(desired.version)}", database.name)
 
 
-class _Wishes:
+class _DesiredGrants:
     """The desired grants in one database, by level, and the grantees for which they are authoritative."""
 
-    def __init__(self, server: Server, desired: Desired, database: Database, heirs: Heirs) -> None:
+    def __init__(self, server: Server, desired: Desired, database: Database, heirs: Regranter) -> None:
         self.database, self.heirs = database, heirs
         self.grants = [grant for grant in desired.grants if grant.database == database.name]
         self.managed = frozenset(desired.roles)
@@ -445,7 +451,7 @@ class _Wishes:
         return _NONE
 
 
-def _owned(acl: Acl, before: str, after: str) -> Acl:
+def _acl_after_owner_change(acl: Acl, before: str, after: str) -> Acl:
     """Return the ACL after an ownership change, which transfers the old owner's privileges to the new owner."""
     if before == after:
         return acl
@@ -453,23 +459,28 @@ def _owned(acl: Acl, before: str, after: str) -> Acl:
     return {**rest, after: rest.get(after, _NONE) | acl.get(before, _NONE)}
 
 
-def _level(  # noqa: PLR0917 - one place, one caller
-    target: str, database: str, acl: Acl, owner: str, wanted: Mapping[str, frozenset[str]], desired_grants: _Wishes
+def _container_grants(  # noqa: PLR0917 - one place, one caller
+    target: str,
+    database: str,
+    acl: Acl,
+    owner: str,
+    wanted: Mapping[str, frozenset[str]],
+    desired_grants: _DesiredGrants,
 ) -> Iterator[Statement]:
     """Yield the grants on one database or schema, skipping the owner, which has all privileges."""
     for role in sorted({*acl, *wanted} - {owner}):
         have, want = acl.get(role, _NONE), wanted.get(role, _NONE)
         surplus = desired_grants.surplus(role, have, want, target)
         if surplus:
-            yield from desired_grants.heirs.before(database, role, target, surplus)
-            yield plain(f"REVOKE {listed(surplus)} ON {target} FROM {grantee(role)}", database)
+            yield from desired_grants.heirs.before_revoke(database, role, target, surplus)
+            yield plain(f"REVOKE {privilege_list(surplus)} ON {target} FROM {grantee(role)}", database)
         if want - have:
-            yield plain(f"GRANT {listed(want - have)} ON {target} TO {grantee(role)}", database)
+            yield plain(f"GRANT {privilege_list(want - have)} ON {target} TO {grantee(role)}", database)
 
 
-def _things(database: Database, contents: Contents, desired_grants: _Wishes) -> Iterator[Statement]:
+def _object_grants(database: Database, contents: Contents, desired_grants: _DesiredGrants) -> Iterator[Statement]:
     """Yield the grants on tables, sequences and functions of the declared schemas."""
-    groups: dict[tuple[str, str], list[Thing]] = defaultdict(list)
+    groups: dict[tuple[str, str], list[SchemaObject]] = defaultdict(list)
     for obj in contents.things:
         groups[obj.schema, obj.kind].append(obj)
     for (schema, kind), objects in sorted(groups.items()):
@@ -478,11 +489,17 @@ def _things(database: Database, contents: Contents, desired_grants: _Wishes) -> 
         grants = [grant for grant in desired_grants.grants if (grant.schema, grant.kind) == (schema, kind)]
         for role in sorted({grant.role for grant in grants} | desired_grants.managed):
             role_grants = [grant for grant in grants if grant.role == role]
-            yield from _role_things(database.name, schema, kind, role, objects, role_grants, desired_grants)
+            yield from _role_object_grants(database.name, schema, kind, role, objects, role_grants, desired_grants)
 
 
-def _role_things(  # noqa: PLR0917 - one place, one caller
-    database: str, schema: str, kind: str, role: str, things: list[Thing], grants: list[Grant], desired_grants: _Wishes
+def _role_object_grants(  # noqa: PLR0917 - one place, one caller
+    database: str,
+    schema: str,
+    kind: str,
+    role: str,
+    things: list[SchemaObject],
+    grants: list[Grant],
+    desired_grants: _DesiredGrants,
 ) -> Iterator[Statement]:
     schema_wide = _NONE.union(*(desired_grants.privileges(grant) for grant in grants if not grant.names))
     lacking: set[str] = set()
@@ -498,14 +515,19 @@ def _role_things(  # noqa: PLR0917 - one place, one caller
         surplus[desired_grants.surplus(role, have, schema_wide | named, kind)].append(obj.identity)
     for privileges, identities in _batches(surplus):
         for identity in identities:
-            yield from desired_grants.heirs.before(database, role, f"{_ONE[kind]} {identity}", privileges)
+            yield from desired_grants.heirs.before_revoke(database, role, f"{_ONE[kind]} {identity}", privileges)
         yield plain(
-            f"REVOKE {listed(privileges)} ON {_ONE[kind]} {', '.join(identities)} FROM {grantee(role)}", database
+            f"REVOKE {privilege_list(privileges)} ON {_ONE[kind]} {', '.join(identities)} FROM {grantee(role)}",
+            database,
         )
     if lacking:
-        yield plain(f"GRANT {listed(lacking)} ON {_ALL[kind]} IN SCHEMA {ident(schema)} TO {grantee(role)}", database)
+        yield plain(
+            f"GRANT {privilege_list(lacking)} ON {_ALL[kind]} IN SCHEMA {ident(schema)} TO {grantee(role)}", database
+        )
     for privileges, identities in _batches(missing):
-        yield plain(f"GRANT {listed(privileges)} ON {_ONE[kind]} {', '.join(identities)} TO {grantee(role)}", database)
+        yield plain(
+            f"GRANT {privilege_list(privileges)} ON {_ONE[kind]} {', '.join(identities)} TO {grantee(role)}", database
+        )
 
 
 def _batches(groups: Mapping[frozenset[str], list[str]]) -> Iterator[tuple[frozenset[str], list[str]]]:
@@ -515,7 +537,7 @@ def _batches(groups: Mapping[frozenset[str], list[str]]) -> Iterator[tuple[froze
                 yield privileges, sorted(identities)[start : start + _BATCH]
 
 
-def _defaults(database: Database, contents: Contents, desired_grants: _Wishes) -> Iterator[Statement]:
+def _defaults(database: Database, contents: Contents, desired_grants: _DesiredGrants) -> Iterator[Statement]:
     """Yield the default privileges in the declared schemas."""
     desired: dict[tuple[str, str, str], dict[str, frozenset[str]]] = defaultdict(lambda: defaultdict(frozenset))
     for grant in desired_grants.grants:
@@ -531,12 +553,18 @@ def _defaults(database: Database, contents: Contents, desired_grants: _Wishes) -
             have, want = acl.get(role, _NONE), desired_acl.get(role, _NONE)
             surplus = desired_grants.surplus(role, have, want, kind)
             if surplus:
-                yield plain(f"{head} REVOKE {listed(surplus)} ON {_LATER[kind]} FROM {grantee(role)}", database.name)
+                yield plain(
+                    f"{head} REVOKE {privilege_list(surplus)} ON {_DEFAULT_PRIVILEGES[kind]} FROM {grantee(role)}",
+                    database.name,
+                )
             if want - have:
-                yield plain(f"{head} GRANT {listed(want - have)} ON {_LATER[kind]} TO {grantee(role)}", database.name)
+                yield plain(
+                    f"{head} GRANT {privilege_list(want - have)} ON {_DEFAULT_PRIVILEGES[kind]} TO {grantee(role)}",
+                    database.name,
+                )
 
 
-def _removals(server: Server, desired: Desired, regranter: Heirs) -> Iterator[Statement]:
+def _removals(server: Server, desired: Desired, regranter: Regranter) -> Iterator[Statement]:
     for name in desired.absent_databases:
         if name in server.databases:
             if server.databases[name].template:
@@ -546,11 +574,11 @@ def _removals(server: Server, desired: Desired, regranter: Heirs) -> Iterator[St
     for name in sorted(desired.absent_roles & server.roles.keys()):
         # validate() ensured that the role owns nothing, so DROP OWNED only revokes its privileges: those in the current
         # database and those on shared objects.
-        yield from granted_by(server, name)
+        yield from revoke_granted_by(server, name)
         databases = {
             database for database, _kind in server.dependencies.get(name, {})
         } - desired.absent_databases.keys()
         for database in sorted(databases - {""}) or sorted(databases):
-            yield from regranter.before(database, name)
+            yield from regranter.before_revoke(database, name)
             yield plain(f"DROP OWNED BY {ident(name)}", database or None)
         yield plain(f"DROP ROLE {ident(name)}")

@@ -9,11 +9,15 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import AbsentError, Client, FailedError
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
+    Client,
+    FailedError,
+    UnreachableError,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
 
 
-def judge(own: Mapping[str, Any], cluster: Mapping[str, Any], limit: int) -> Report:
+def build_report(own: Mapping[str, Any], cluster: Mapping[str, Any], limit: int) -> Report:
     """Combine `GET /patroni` with `GET /cluster`, queried only on the leader; `limit` is the maximum lag in bytes."""
     is_leader = own.get("role") in ("primary", "master", "standby_leader")
     if own.get("state") != "running":
@@ -36,10 +40,10 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     url = guard["members"][guard["name"]]
     client = Client([url], ca_path=guard["access"]["ca"])  # reads need no authentication
     status = client.request(url, "/patroni")
-    result = judge(status, {}, guard["lag"])
+    result = build_report(status, {}, guard["lag"])
     if result.leader:
-        with suppress(AbsentError, FailedError):  # /cluster needs etcd, but PostgreSQL can serve without it
-            return judge(status, client.request(url, "/cluster", timeout=1), guard["lag"])
+        with suppress(UnreachableError, FailedError):  # /cluster needs etcd, but PostgreSQL can serve without it
+            return build_report(status, client.request(url, "/cluster", timeout=1), guard["lag"])
     return result
 
 

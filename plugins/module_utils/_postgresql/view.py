@@ -37,7 +37,7 @@ def connect(
     )
 
 
-def look(params: Mapping[str, Any], path: Mapping[str, Any]) -> rules.Seen | str:
+def probe(params: Mapping[str, Any], path: Mapping[str, Any]) -> rules.ProbeResult | str:
     """Probe one path and return the result, or the error message if the connection fails."""
     try:
         connection = connect(params, path)
@@ -52,13 +52,13 @@ def look(params: Mapping[str, Any], path: Mapping[str, Any]) -> rules.Seen | str
             settings = cursor.fetchall()
         connection.close()
     except driver.Error as error:
-        return words(error)
-    return rules.Seen(
+        return error_text(error)
+    return rules.ProbeResult(
         replica, {name: value for name, value, _ in settings}, {name: unit for name, _, unit in settings if unit}
     )
 
 
-def open_door(params: Mapping[str, Any], path: Mapping[str, Any]) -> list[str]:
+def check_tls_required(params: Mapping[str, Any], path: Mapping[str, Any]) -> list[str]:
     """Return a problem if the path accepts connections without TLS."""
     try:
         connect(params, path, "disable").close()
@@ -67,7 +67,7 @@ def open_door(params: Mapping[str, Any], path: Mapping[str, Any]) -> list[str]:
     return [f"{path['name']} accepts connections without TLS"]
 
 
-def databases(params: Mapping[str, Any]) -> list[str]:
+def check_databases(params: Mapping[str, Any]) -> list[str]:
     """Check that each database on the local server accepts connections and can load its libraries."""
     location, problems = "this host's server", []
     try:
@@ -78,17 +78,17 @@ def databases(params: Mapping[str, Any]) -> list[str]:
             cursor.execute("SELECT datname FROM pg_database WHERE datallowconn ORDER BY 1")
             names = [name for (name,) in cursor]
     except driver.Error as error:
-        return [f"{location}: {words(error)}"]
+        return [f"{location}: {error_text(error)}"]
     for name in names:
         try:
             with contextlib.closing(connect(params, params["server"], database=name)) as session:
-                problems += [f"database {name} on {location}: {problem}" for problem in libraries(session)]
+                problems += [f"database {name} on {location}: {problem}" for problem in check_libraries(session)]
         except driver.Error as error:
-            problems.append(f"database {name} can't be opened on {location}: {words(error)}")
+            problems.append(f"database {name} can't be opened on {location}: {error_text(error)}")
     return problems
 
 
-def libraries(session: Any) -> list[str]:
+def check_libraries(session: Any) -> list[str]:
     """Load the libraries that a database's functions use, and return the errors."""
     problems = []
     session.autocommit = True
@@ -98,21 +98,21 @@ def libraries(session: Any) -> list[str]:
             try:
                 cursor.execute("LOAD %s", [library])
             except driver.Error as error:
-                problems.append(words(error))
+                problems.append(error_text(error))
     return problems
 
 
-def words(error: Exception) -> str:
+def error_text(error: Exception) -> str:
     """Return a server or driver error as a single line."""
     return " ".join(str(error).split())
 
 
-def settled(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
+def wait_for_healthy(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
     """Return the leader and the cluster's problems, after allowing time for transient ones to clear.
 
     Patroni applies one change per HA loop, such as a change of the synchronous standbys.
     """
-    expected = rules.Wish(params["members"], params["synchronous"])
+    expected = rules.Expected(params["members"], params["synchronous"])
     client = patroni_rest.Client(params["patroni_urls"], ca_path=params["ca"])
     deadline = time.monotonic() + params["patience"]
     while True:
@@ -122,7 +122,7 @@ def settled(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
             leader, problems = None, [f"Patroni does not respond on any member: {error}"]
         else:
             leader = next((one["name"] for one in cluster["members"] if one["role"] in rules.LEADERS), None)
-            problems = rules.judge_cluster(expected, cluster)
+            problems = rules.check_cluster(expected, cluster)
         if not problems or time.monotonic() > deadline:
             return leader, problems
         time.sleep(1)

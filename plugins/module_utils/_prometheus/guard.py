@@ -12,9 +12,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.replicas import Adapter
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter({name: Ready(url, **options["access"]) for name, url in options["members"].items()})
 
 
-GUARDS = {"prometheus": made}
+GUARDS = {"prometheus": create_adapter}

@@ -41,7 +41,7 @@ def rules(groups: Iterable[Mapping[str, Any]]) -> list[str]:
     ]
 
 
-def arrived(url: str, alerts: Iterable[Mapping[str, Any]]) -> list[str]:
+def check_watchdog(url: str, alerts: Iterable[Mapping[str, Any]]) -> list[str]:
     """Report an Alertmanager that lacks the always-firing Watchdog alert. alerts: the result of /api/v2/alerts."""
     if any(alert["labels"].get("alertname") == "Watchdog" for alert in alerts):
         return []

@@ -13,7 +13,7 @@ from typing import Any
 _UNITS = {"m": "minutes", "h": "hours", "d": "days"}
 
 
-def end(duration: str, now: datetime) -> datetime:
+def expiry_time(duration: str, now: datetime) -> datetime:
     """Return the expiry time for a duration such as 30m, 2h or 1d. Raises ValueError with the expected format."""
     match = re.fullmatch(r"([1-9][0-9]{0,4})([mhd])", duration)
     if match is None:
@@ -34,7 +34,9 @@ def matchers(labels: Mapping[str, Sequence[str]]) -> list[dict[str, Any]]:
     ]
 
 
-def same(silences: Iterable[Mapping[str, Any]], labels: Mapping[str, Sequence[str]]) -> list[Mapping[str, Any]]:
+def find_matching(
+    silences: Iterable[Mapping[str, Any]], labels: Mapping[str, Sequence[str]]
+) -> list[Mapping[str, Any]]:
     """Return the unexpired silences with exactly these labels. silences: the result of /api/v2/silences."""
     expected = {(m["name"], m["value"], True, m["isRegex"]) for m in matchers(labels)}
     return [
@@ -45,13 +47,13 @@ def same(silences: Iterable[Mapping[str, Any]], labels: Mapping[str, Sequence[st
     ]
 
 
-def lasts(silence: Mapping[str, Any], until: datetime) -> bool:
+def lasts_until(silence: Mapping[str, Any], until: datetime) -> bool:
     """Return whether a silence lasts until at least the specified time."""
     ends_at = re.sub(r"\.\d+", "", silence["endsAt"]).replace("Z", "+00:00")  # Python 3.9 cannot parse nanoseconds
     return datetime.fromisoformat(ends_at) >= until.replace(microsecond=0)
 
 
-def new(labels: Mapping[str, Sequence[str]], until: datetime, author: str, reason: str) -> dict[str, Any]:
+def build_silence(labels: Mapping[str, Sequence[str]], until: datetime, author: str, reason: str) -> dict[str, Any]:
     """Return the API request body for a silence that starts now."""
     return {
         "matchers": matchers(labels),

@@ -15,7 +15,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status.report i
 def report(guard: Mapping[str, Any], service: str) -> Report:
     """Check readiness and, for Alertmanager, list unsilenced alerts. Raises AbsentError or FailedError."""
     access, url = guard["access"], guard["members"][guard["name"]]
-    if reason := member.ask(member.Ready(url, **access)):
+    if reason := member.probe(member.Ready(url, **access)):
         return down(reason)
     if service != "alertmanager":
         return Report()

@@ -20,10 +20,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members
 #: Connection options shared by the modules; documented in the doc fragment `rabbitmq`.
 ACCESS: dict[str, dict[str, Any]] = {**members.ACCESS, "nodes": {"type": "dict", "required": True}}
 #: Timeout in seconds for a request that covers the whole cluster.
-ALL = 120
+BULK_TIMEOUT = 120
 #: Timeout in seconds for deleting a vhost. Its queues are deleted at about 20 per second, only while the client waits.
-EMPTIED = 3600
-CRITICAL = "queues would lose quorum"
+VHOST_DELETE_TIMEOUT = 3600
+QUORUM_CRITICAL = "queues would lose quorum"
 
 
 class Client(members.Client):
@@ -47,13 +47,13 @@ class Client(members.Client):
         except (ValueError, LookupError, AttributeError, TypeError):
             return f"HTTP {status}: {text[:500] or 'no reason given'}"
         if queues:
-            return f"{CRITICAL}: {', '.join(queues[:10])}"
+            return f"{QUORUM_CRITICAL}: {', '.join(queues[:10])}"
         return f"active alarms: {', '.join(alarms)}" if alarms else str(body.get("reason") or text[:500])
 
-    def objection(self, member: str, check: str) -> str:
+    def health_check(self, member: str, check: str) -> str:
         """Run a health check on a member and return the reason for its failure, or an empty string if it passes."""
         try:
-            self.ask(member, f"/health/checks/{check}")
+            self.request_member(member, f"/health/checks/{check}")
         except Refused as refusal:
             if refusal.status != HTTPStatus.SERVICE_UNAVAILABLE:
                 raise
@@ -75,19 +75,19 @@ class View:
     parted: Sequence[str] = ()
 
 
-def look(asked: Client, member: str) -> View:
+def get_view(asked: Client, member: str) -> View:
     """Query one member for its view of the cluster. Raises Failed."""
-    nodes = asked.ask(member, "/nodes?columns=name,running,partitions")
+    nodes = asked.request_member(member, "/nodes?columns=name,running,partitions")
     partitioned = sorted({other for node in nodes for other in node.get("partitions") or ()})
     return View({node["name"]: bool(node.get("running")) for node in nodes}, partitioned)
 
 
-def views(asked: Client) -> dict[str, View | str]:
+def get_views(asked: Client) -> dict[str, View | str]:
     """Return each member's view, or the error from querying it. Raises Refused if authentication fails."""
     results: dict[str, View | str] = {}
     for member in asked.members:
         try:
-            results[member] = look(asked, member)
+            results[member] = get_view(asked, member)
         except Refused as refusal:
             if refusal.status == HTTPStatus.UNAUTHORIZED:
                 raise
@@ -97,6 +97,6 @@ def views(asked: Client) -> dict[str, View | str]:
     return results
 
 
-def living(results: Mapping[str, View | str]) -> list[str]:
+def reachable_members(results: Mapping[str, View | str]) -> list[str]:
     """List the members that responded."""
     return [member for member, view in results.items() if isinstance(view, View)]

@@ -15,24 +15,24 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 #: The configured cookie, which the server reads at startup.
-WANTED = Path("/etc/holdfast/rabbitmq/home/.erlang.cookie")
+CONFIGURED_COOKIE = Path("/etc/holdfast/rabbitmq/home/.erlang.cookie")
 #: The cookie in use. The systemd unit records it at each start.
-KNOWN = Path("/run/holdfast-rabbitmq.cookie")
+ACTIVE_COOKIE = Path("/run/holdfast-rabbitmq.cookie")
 #: The server reads the file itself, so the cookie never appears in a command line argument.
-TAKE = '{{ok, Text}} = file:read_file("{path}"), erlang:set_cookie(binary_to_atom(string:trim(Text))).'
+SET_COOKIE = '{{ok, Text}} = file:read_file("{path}"), erlang:set_cookie(binary_to_atom(string:trim(Text))).'
 
 
-def differs(wanted: Path = WANTED, active: Path = KNOWN) -> bool:
+def differs(wanted: Path = CONFIGURED_COOKIE, active: Path = ACTIVE_COOKIE) -> bool:
     """Return whether the running server's cookie differs from the configured one."""
     return active.exists() and active.read_bytes() != wanted.read_bytes()
 
 
-def settle(wanted: Path = WANTED, known: Path = KNOWN) -> None:
+def apply_cookie(wanted: Path = CONFIGURED_COOKIE, known: Path = ACTIVE_COOKIE) -> None:
     """Apply the configured cookie to the running server. Raises Failed."""
     # An interrupted run may have applied the new cookie without recording it.
     for cookie in (known, wanted):
         env = {"RABBITMQ_ERLANG_COOKIE": cookie.read_text(encoding="utf-8").strip()}
-        result = run(["rabbitmqctl", "-q", "eval", TAKE.format(path=wanted)], env=env, timeout=120, check=False)
+        result = run(["rabbitmqctl", "-q", "eval", SET_COOKIE.format(path=wanted)], env=env, timeout=120, check=False)
         if result.status == 0:
             durable.write(known, wanted.read_text(encoding="utf-8"), 0o600)
             return

@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 #: Debian's rabbitmqctl passes its arguments through a shell and prints the result as an Erlang term. Data is therefore
 #: Base64-encoded in both directions, and code must not contain a dollar sign, a backslash or a backtick.
-FRAME = (
+WRAPPER = (
     'Input = rabbit_json:decode(base64:decode(<<"{data}">>)),'
     " Output = begin {code} end,"
     " base64:encode_to_string(iolist_to_binary(rabbit_json:encode(Output)))."
@@ -22,7 +22,7 @@ FRAME = (
 
 def evaluate(node: str, code: str, data: object = None, seconds: float = 120) -> Any:
     """Run code on a node, with data in the variable `Input`, and return its value. Raises Failed."""
-    expression = FRAME.format(data=base64.b64encode(json.dumps(data).encode()).decode(), code=" ".join(code.split()))
+    expression = WRAPPER.format(data=base64.b64encode(json.dumps(data).encode()).decode(), code=" ".join(code.split()))
     try:
         result = run(["rabbitmqctl", "-q", "-n", node, "eval", expression], timeout=seconds, check=False)
     except Failed as error:  # its message starts with the whole command line

@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model 
 SKIPPED_USERS = (*model.OWN_USERS, "guest")
 
 
-def declared(documents: Iterable[Mapping[str, Any]]) -> tuple[Objects, dict[str, Password]]:
+def parse_exports(documents: Iterable[Mapping[str, Any]]) -> tuple[Objects, dict[str, Password]]:
     """Return the objects and passwords in the documents, each with `file` and `content`. Raises Failed."""
     objects: Objects = {}
     passwords: dict[str, Password] = {}
@@ -24,7 +24,7 @@ def declared(documents: Iterable[Mapping[str, Any]]) -> tuple[Objects, dict[str,
     for document in documents:
         file = str(document["file"])
         entries = {model.identity(section, entry): entry for section, entry in _entries(file, document["content"])}
-        parsed = {key: model.essence(key[0], entry) for key, entry in entries.items()}
+        parsed = {key: model.normalize(key[0], entry) for key, entry in entries.items()}
         for key in set(parsed) - model.transient(parsed):
             if model.vhost_of(key) == model.OWN_VHOST or model.user_of(key) in SKIPPED_USERS:
                 continue

@@ -14,14 +14,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Passing
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.replicas import WANTED
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.replicas import TARGET_REPLICAS
 
 #: RabbitMQ adds a node to the stream coordinator within 30 seconds after it joins.
-COORDINATOR = f"{rabbitmq.CRITICAL}: rabbit_stream_coordinator"
+COORDINATOR = f"{rabbitmq.QUORUM_CRITICAL}: rabbit_stream_coordinator"
 
 
 @dataclass(frozen=True)
@@ -33,7 +33,7 @@ class State:
     needed: Mapping[str, str] = field(default_factory=dict)
     alarms: Sequence[str] = ()
 
-    def _seen(self, name: str) -> bool:
+    def _reported_running(self, name: str) -> bool:
         """Return whether a peer reports the member as running. If no peer responds, use the member's own view."""
         others = [view for member, view in self.views.items() if isinstance(view, View) and member != name]
         own = self.views.get(name)
@@ -42,9 +42,9 @@ class State:
 
     def down(self, name: str) -> bool:
         """Return whether the member is unreachable and no peer reports it as running."""
-        return not isinstance(self.views.get(name), View) and not self._seen(name)
+        return not isinstance(self.views.get(name), View) and not self._reported_running(name)
 
-    def leads(self, name: str) -> bool:  # noqa: ARG002 - the interface
+    def is_leader(self, name: str) -> bool:  # noqa: ARG002 - the interface
         """Return False: only queues have leaders, and a stopping member transfers their leadership itself."""
         return False
 
@@ -52,7 +52,7 @@ class State:
         """Return an empty string, because the cluster has no leader."""
         return ""
 
-    def _unfit(self, name: str) -> str:
+    def _member_problem(self, name: str) -> str:
         view = self.views[name]
         if not isinstance(view, View):
             return f"{name} is down: {view}"
@@ -66,15 +66,15 @@ class State:
         own = self.views.get(name)
         if self.down(name) or (isinstance(own, View) and len(own.nodes) == 1):
             return []
-        blockers = [reason for other in self.views if other != name and (reason := self._unfit(other))]
+        blockers = [reason for other in self.views if other != name and (reason := self._member_problem(other))]
         blockers += [
             f"{alarm} (free up memory or disk space on that node, or correct rabbitmq_memory or rabbitmq_disk_free)"
             for alarm in self.alarms
         ]
         needed = self.needed.get(name, "")
-        if needed == COORDINATOR and len(self.nodes) >= WANTED:
-            blockers.append(Passing(needed))
-        elif needed.startswith(rabbitmq.CRITICAL):
+        if needed == COORDINATOR and len(self.nodes) >= TARGET_REPLICAS:
+            blockers.append(TransientReason(needed))
+        elif needed.startswith(rabbitmq.QUORUM_CRITICAL):
             blockers.append(f"{needed} (the `verify` playbook lists the missing or offline replicas)")
         elif needed:
             blockers.append(needed)
@@ -82,8 +82,8 @@ class State:
 
     def missing(self, name: str, before: State) -> list[str]:
         """Return why the member is not back in sync. Queues that were already quorum-critical are ignored."""
-        reasons = [reason] if (reason := self._unfit(name)) else []
-        reasons += [] if self._seen(name) else [f"the other members do not report {name} as running"]
+        reasons = [reason] if (reason := self._member_problem(name)) else []
+        reasons += [] if self._reported_running(name) else [f"the other members do not report {name} as running"]
         new = [why for member, why in self.needed.items() if why and why != before.needed.get(member)]
         return reasons or [f"the replicas on {name} are not in sync yet: {why}" for why in new[:1]]
 
@@ -100,25 +100,25 @@ class Adapter:
 
     def load(self) -> State:
         """Query all members for the cluster state."""
-        views = rabbitmq.views(self.client)
+        views = rabbitmq.get_views(self.client)
         needed: dict[str, str] = {}
         alarms: list[str] = []
-        for member in rabbitmq.living(views):
+        for member in rabbitmq.reachable_members(views):
             try:
-                needed[member] = self.client.objection(member, "node-is-quorum-critical")
-                alarms += filter(None, [] if alarms else [self.client.objection(member, "alarms")])
+                needed[member] = self.client.health_check(member, "node-is-quorum-critical")
+                alarms += filter(None, [] if alarms else [self.client.health_check(member, "alarms")])
             except Failed as error:
                 needed[member] = str(error)
         return State(self.nodes, views, needed, alarms)
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Do nothing: see State.leads."""
 
 
-def made(options: Mapping[str, Any]) -> Adapter:
+def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     access = options["access"]
     return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]), options["servers"])
 
 
-GUARDS = {"rabbitmq": made}
+GUARDS = {"rabbitmq": create_adapter}

@@ -18,10 +18,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model 
 #: The feature flag that migrates the metadata store from Mnesia to Khepri. It is "stable" from 4.2 on.
 KHEPRI = "khepri_db"
 #: Milliseconds after which the probe queue expires.
-LIFE = 600000
+PROBE_QUEUE_TTL = 600000
 
 
-def judge(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str]:
+def check_membership(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str]:
     """Return the membership problems. nodes: the RabbitMQ node name of each declared member."""
     issues = [f"{member} does not respond: {view}" for member, view in views.items() if not isinstance(view, View)]
     reachable = {member: view for member, view in views.items() if isinstance(view, View)}
@@ -39,16 +39,18 @@ def judge(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str
 
 def running_versions(client: Client, members: Iterable[str]) -> list[str]:
     """Return the distinct versions that the members run. Raises Failed."""
-    return sorted({client.ask(member, "/overview?columns=rabbitmq_version")["rabbitmq_version"] for member in members})
+    return sorted(
+        {client.request_member(member, "/overview?columns=rabbitmq_version")["rabbitmq_version"] for member in members}
+    )
 
 
-def versions(client: Client, members: Iterable[str]) -> list[str]:
+def check_versions(client: Client, members: Iterable[str]) -> list[str]:
     """Return a problem if the members run different versions. Raises Failed."""
     running = running_versions(client, members)
     return [f"the members run different versions: {', '.join(running)}"] if len(running) > 1 else []
 
 
-def replication(queues: Iterable[Mapping[str, Any]], members: int) -> list[str]:
+def check_replication(queues: Iterable[Mapping[str, Any]], members: int) -> list[str]:
     """Report the quorum queues and streams that have missing or offline replicas."""
     degraded = [(queue, reason) for queue in queues if (reason := replicas.degraded(queue, members))]
     issues = [f"{queue['type']} queue {queue['vhost']}/{queue['name']} {reason}" for queue, reason in degraded[:5]]
@@ -59,7 +61,7 @@ def replication(queues: Iterable[Mapping[str, Any]], members: int) -> list[str]:
     return issues
 
 
-def off(flags: Iterable[Mapping[str, Any]], *, khepri: bool = False) -> list[str]:
+def disabled_flags(flags: Iterable[Mapping[str, Any]], *, khepri: bool = False) -> list[str]:
     """List the disabled stable feature flags, which the next version may require. Include Khepri only on request."""
     return sorted(
         flag["name"]
@@ -79,13 +81,15 @@ def probe(client: Client, member: str) -> list[str]:
         "payload_encoding": "string",
     }
     try:
-        arguments = {"x-queue-type": "quorum", "x-expires": LIFE}
-        client.ask(member, queue, method="PUT", body={"durable": True, "arguments": arguments})
-        sent = client.ask(member, f"/exchanges{path(VHOST, 'amq.default')}/publish", method="POST", body=message)
+        arguments = {"x-queue-type": "quorum", "x-expires": PROBE_QUEUE_TTL}
+        client.request_member(member, queue, method="PUT", body={"durable": True, "arguments": arguments})
+        sent = client.request_member(
+            member, f"/exchanges{path(VHOST, 'amq.default')}/publish", method="POST", body=message
+        )
         if not sent.get("routed"):
             return [f"{member}: the test message was not routed to its queue"]
         request = {"count": 1000, "ackmode": "ack_requeue_false", "encoding": "auto"}
-        received = client.ask(member, f"{queue}/get", method="POST", body=request)
+        received = client.request_member(member, f"{queue}/get", method="POST", body=request)
     except Failed as error:
         return [f"cannot send a test message through {member}: {error}"]
     return (
@@ -95,15 +99,15 @@ def probe(client: Client, member: str) -> list[str]:
     )
 
 
-def problems(client: Client, living: Sequence[str], nodes: Mapping[str, str]) -> list[str]:
+def check_cluster(client: Client, living: Sequence[str], nodes: Mapping[str, str]) -> list[str]:
     """Return cluster-wide problems: mixed versions, and the first reachable member's alarms, replicas and flags."""
     member = living[0]
     issues: list[str] = []
     try:
-        issues += versions(client, living)
-        issues += filter(None, [client.objection(member, "alarms")])
-        issues += replication(replicas.survey(nodes[member]), len(nodes))
-        if flags := off(client.ask(member, "/feature-flags")):
+        issues += check_versions(client, living)
+        issues += filter(None, [client.health_check(member, "alarms")])
+        issues += check_replication(replicas.list_replicas(nodes[member]), len(nodes))
+        if flags := disabled_flags(client.request_member(member, "/feature-flags")):
             issues.append(f"feature flags are disabled: {', '.join(flags)}; `holdfast upgrade rabbitmq` enables them")
     except Failed as error:
         issues.append(str(error))

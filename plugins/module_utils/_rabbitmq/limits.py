@@ -14,7 +14,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 DISK = "disk_free_limit.absolute"
 #: Takes precedence over the relative limit, which the role always sets.
 MEMORY = "vm_memory_high_watermark.absolute"
-MEMORY_SHARE = "vm_memory_high_watermark.relative"
+MEMORY_RELATIVE = "vm_memory_high_watermark.relative"
 
 APPLY = """
     Read = fun() -> {rabbit_disk_monitor:get_disk_free_limit(), vm_memory_monitor:get_memory_limit()} end,
@@ -55,5 +55,5 @@ def disk_refusal(declared: object, configured: str, free: int) -> str:
 
 def apply(node: str, settings: Mapping[str, Any]) -> bool:
     """Apply the limits from rabbitmq.conf to the running node, and return whether any changed. Raises Failed."""
-    memory = size(settings.get(MEMORY)) or float(settings[MEMORY_SHARE])
+    memory = size(settings.get(MEMORY)) or float(settings[MEMORY_RELATIVE])
     return bool(erlang.evaluate(node, APPLY, [size(settings[DISK]) or settings[DISK], memory]))

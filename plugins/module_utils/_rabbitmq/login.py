@@ -19,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.login impo
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 _CONNECTION, _START_OK, _TUNE, _CLOSE = 10, 11, 30, 50
-_END = b"\xce"
+_FRAME_END = b"\xce"
 #: The client capability that makes the server report why authentication failed.
 _CAPABILITY = "authentication_failure_close"
 
@@ -35,25 +35,30 @@ class Server:
     timeout: float = 10
 
 
-def _short(text: str) -> bytes:
+def _short_string(text: str) -> bytes:
     raw = text.encode()
     return bytes([len(raw)]) + raw
 
 
-def _long(raw: bytes) -> bytes:
+def _long_string(raw: bytes) -> bytes:
     return struct.pack(">I", len(raw)) + raw
 
 
-def answer(user: str, password: str) -> bytes:
+def start_ok_frame(user: str, password: str) -> bytes:
     """Build the Connection.StartOk frame with the credentials."""
-    properties = _short("capabilities") + b"F" + _long(_short(_CAPABILITY) + b"t\x01")
+    properties = _short_string("capabilities") + b"F" + _long_string(_short_string(_CAPABILITY) + b"t\x01")
     secret = f"\0{user}\0{password}".encode()
-    payload = struct.pack(">HH", _CONNECTION, _START_OK) + _long(properties) + _short("PLAIN") + _long(secret)
-    payload += _short("en_US")
-    return struct.pack(">BHI", 1, 0, len(payload)) + payload + _END
+    payload = (
+        struct.pack(">HH", _CONNECTION, _START_OK)
+        + _long_string(properties)
+        + _short_string("PLAIN")
+        + _long_string(secret)
+    )
+    payload += _short_string("en_US")
+    return struct.pack(">BHI", 1, 0, len(payload)) + payload + _FRAME_END
 
 
-def _exactly(stream: socket.socket, size: int) -> bytes:
+def _read_exactly(stream: socket.socket, size: int) -> bytes:
     data = b""
     while len(data) < size:
         part = stream.recv(size - len(data))
@@ -63,10 +68,10 @@ def _exactly(stream: socket.socket, size: int) -> bytes:
     return data
 
 
-def _method(stream: socket.socket) -> tuple[int, bytes]:
+def _read_method(stream: socket.socket) -> tuple[int, bytes]:
     """Read the next frame and return its method ID and arguments."""
-    _, _, size = struct.unpack(">BHI", _exactly(stream, 7))
-    payload = _exactly(stream, size + 1)
+    _, _, size = struct.unpack(">BHI", _read_exactly(stream, 7))
+    payload = _read_exactly(stream, size + 1)
     return int(struct.unpack(">HH", payload[:4])[1]), payload[4:-1]
 
 
@@ -80,9 +85,9 @@ def log_in(server: Server, user: str, password: str) -> None:
             context.wrap_socket(plain, server_hostname=server.name) as stream,
         ):
             stream.sendall(b"AMQP\x00\x00\x09\x01")
-            _method(stream)
-            stream.sendall(answer(user, password))
-            method, arguments = _method(stream)
+            _read_method(stream)
+            stream.sendall(start_ok_frame(user, password))
+            method, arguments = _read_method(stream)
     except (OSError, ValueError, struct.error) as error:
         raise Failed(f"{address}: {error}") from error
     if method == _CLOSE:

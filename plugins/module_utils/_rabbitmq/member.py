@@ -14,15 +14,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import held, replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, living
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import views as ask
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import queue_usage, replicas
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, reachable_members
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import get_views as ask
 
 #: Marker file: the server may start without data, and has not joined the cluster yet.
 FIRST_START = Path("/var/lib/holdfast/rabbitmq/first-start")
@@ -30,7 +30,7 @@ FIRST_START = Path("/var/lib/holdfast/rabbitmq/first-start")
 MEMBER = "member"  # has data, and either the cluster lists it or no other member responds
 JOINABLE = "joinable"  # has no data of this cluster, and the cluster is reachable
 UNFORMED = "unformed"  # has no data, and no member responds
-FOUNDING = "founding"  # is not running, and its bootstrap was interrupted
+BOOTSTRAPPING = "founding"  # is not running, and its bootstrap was interrupted
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ class Host:
 
 
 @dataclass(frozen=True)
-class Standing:
+class Membership:
     """A host's membership state, and the steps needed before it can join.
 
     aside: its data must be moved aside. forgotten: its stale entry must be removed from the cluster.
@@ -59,7 +59,7 @@ class Standing:
     forgotten: bool = False
 
 
-def read(place: Path, node: str, *, runs: bool, mark: Path = FIRST_START) -> Host:
+def read_host(place: Path, node: str, *, runs: bool, mark: Path = FIRST_START) -> Host:
     """Read the local state of a host. place: the parent of the node data directories."""
     directories = [
         entry for entry in place.glob("rabbit@*") if entry.is_dir() and not entry.name.endswith("-plugins-expand")
@@ -69,7 +69,7 @@ def read(place: Path, node: str, *, runs: bool, mark: Path = FIRST_START) -> Hos
     return Host(node, node in populated, unfinished=mark.exists(), runs=runs, others=others)
 
 
-def standing(host: Host, name: str, views: Mapping[str, View | str]) -> Standing:
+def determine_membership(host: Host, name: str, views: Mapping[str, View | str]) -> Membership:
     """Determine a host's membership state. views: by member name. Raises Failed if an operator must intervene."""
     if host.others and not host.has_data:
         old = host.others[0]
@@ -80,23 +80,23 @@ def standing(host: Host, name: str, views: Mapping[str, View | str]) -> Standing
     clusters = {frozenset(view.nodes) for member, view in views.items() if isinstance(view, View) and member != name}
     if not clusters:
         if host.unfinished and host.has_data and not host.runs:
-            return Standing(FOUNDING)
-        return Standing(MEMBER if host.has_data else UNFORMED)
+            return Membership(BOOTSTRAPPING)
+        return Membership(MEMBER if host.has_data else UNFORMED)
     if len(clusters) > 1:
         groups = " and of ".join(", ".join(sorted(nodes)) for nodes in sorted(clusters, key=sorted))
         raise Failed(f"the members form separate clusters, consisting of {groups}; see docs/services/rabbitmq.md")
     listed = host.node in next(iter(clusters))
     if host.has_data and listed:
-        return Standing(MEMBER)
+        return Membership(MEMBER)
     if host.has_data and host.runs and not host.unfinished:
         raise Failed(
             f"{name} runs as a separate cluster from the other members. Joining would delete its queues: move "
             f"their messages to the main cluster, stop rabbitmq-server on that host, and rerun"
         )
-    return Standing(JOINABLE, aside=host.has_data and not host.unfinished, forgotten=listed)
+    return Membership(JOINABLE, aside=host.has_data and not host.unfinished, forgotten=listed)
 
 
-def beginners(client: Client, views: Mapping[str, View | str]) -> set[str]:
+def unjoined_members(client: Client, views: Mapping[str, View | str]) -> set[str]:
     """Return the members that an interrupted run started but did not join: each is standalone and empty.
 
     If that applies to all members, the first by name is excluded, and the others join it. Raises Failed.
@@ -104,13 +104,13 @@ def beginners(client: Client, views: Mapping[str, View | str]) -> set[str]:
     seen = {member: frozenset(view.nodes) for member, view in views.items() if isinstance(view, View)}
     if len(set(seen.values())) < 2:  # noqa: PLR2004 - a single cluster
         return set()
-    empty = {member for member, nodes in seen.items() if len(nodes) == 1 and _holds_nothing(client, member)}
+    empty = {member for member, nodes in seen.items() if len(nodes) == 1 and _is_empty(client, member)}
     return empty - {min(seen)} if len(empty) == len(seen) else empty
 
 
-def _holds_nothing(client: Client, member: str) -> bool:
-    vhosts = client.ask(member, "/vhosts?columns=name")
-    return [vhost["name"] for vhost in vhosts] == ["/"] and not client.ask(member, "/queues?columns=name")
+def _is_empty(client: Client, member: str) -> bool:
+    vhosts = client.request_member(member, "/vhosts?columns=name")
+    return [vhost["name"] for vhost in vhosts] == ["/"] and not client.request_member(member, "/queues?columns=name")
 
 
 def require_version(name: str, installed: str, running: Sequence[str]) -> None:
@@ -122,7 +122,7 @@ def require_version(name: str, installed: str, running: Sequence[str]) -> None:
         )
 
 
-def allow(mark: Path = FIRST_START) -> None:
+def allow_first_start(mark: Path = FIRST_START) -> None:
     """Allow the server to start without data."""
     mark.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
     durable.write(mark, "A run of the site lets RabbitMQ start without data.\n")
@@ -141,9 +141,9 @@ def losses(node: str, through: str, *, runs: bool) -> list[Loss]:
 
     through: a running node. Raises Failed.
     """
-    queues = held.only_on(through, node)
-    usage = held.usage(through, queues) if runs else dict.fromkeys(queues)
-    used = [f"{'/'.join(queue)} {reason}" for queue in queues if (reason := held.at_risk([usage[queue]]))]
+    queues = queue_usage.only_on(through, node)
+    usage = queue_usage.usage(through, queues) if runs else dict.fromkeys(queues)
+    used = [f"{'/'.join(queue)} {reason}" for queue in queues if (reason := queue_usage.at_risk([usage[queue]]))]
     description = f"removing {node} deletes {len(used)} queues that have no other replica: {', '.join(used[:10])}"
     return [Loss(f"rabbitmq/{node}", description)] if used else []
 
@@ -159,12 +159,12 @@ def forget(node: str, through: str) -> None:
         raise Failed(f"cannot remove {node} from the cluster: {output.strip()[-1000:]}")
 
 
-def alone(name: str, node: str, views: Mapping[str, View | str]) -> str:
+def join_problem(name: str, node: str, views: Mapping[str, View | str]) -> str:
     """Return why a started member is not in the cluster yet; empty if it is, or if no other member responds."""
     own = views[name]
     if not isinstance(own, View):
         return f"{name} does not respond: {own}"
-    for other in living(views):
+    for other in reachable_members(views):
         view = views[other]
         if other != name and isinstance(view, View) and not view.nodes.get(node, False):
             return f"{other} does not report {node} as running"
@@ -180,11 +180,11 @@ def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, ma
     node = nodes[name]
 
     def pending() -> str:
-        return alone(name, node, ask(client))
+        return join_problem(name, node, ask(client))
 
     views = ask(client)
-    if alone(name, node, views):
-        through = next(nodes[member] for member in living(views) if member != name)
+    if join_problem(name, node, views):
+        through = next(nodes[member] for member in reachable_members(views) if member != name)
         for args in (["stop_app"], ["join_cluster", through], ["start_app"]):
             result = run(["rabbitmqctl", *args], timeout=300, check=False)
             if result.status:  # the output starts with the cause, followed by a page of advice
@@ -193,6 +193,6 @@ def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, ma
     if reason := until(pending, seconds, 1):
         raise Failed(f"{reason}, after {seconds:g} s; rerun to retry the join")
     body = {"vhost_pattern": ".*", "queue_pattern": ".*", "strategy": "even"}
-    client.ask(name, f"/queues/quorum/replicas/on/{node}/grow", method="POST", body=body, seconds=120)
+    client.request_member(name, f"/queues/quorum/replicas/on/{node}/grow", method="POST", body=body, seconds=120)
     mark.unlink(missing_ok=True)
-    return replicas.add(node, replicas.missing_here(client, name, node, len(nodes)))
+    return replicas.add(node, replicas.streams_needing_replica(client, name, node, len(nodes)))

@@ -53,7 +53,7 @@ SECTIONS: Mapping[str, tuple[tuple[str, ...], Mapping[str, Any]]] = {
     "bindings": (("vhost", "source", "destination_type", "destination", "routing_key", "arguments"), {}),
 }
 #: Sections whose objects cannot be changed after they are created.
-FIXED = ("exchanges", "queues")
+IMMUTABLE = ("exchanges", "queues")
 LIMITS, OPERATOR = "vhost-limits", "operator_policy"
 
 
@@ -63,7 +63,7 @@ def identity(section: str, entry: Mapping[str, Any]) -> Key:
     return (section, *(value if isinstance(value, str) else json.dumps(value, sort_keys=True) for value in values))
 
 
-def essence(section: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+def normalize(section: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     """Return an entry's attributes, with defaults filled in."""
     if section == "vhosts":
         # Up to 4.1.0 these fields are also at the top level; later versions move them to `metadata` one by one.
@@ -75,16 +75,16 @@ def essence(section: str, entry: Mapping[str, Any]) -> dict[str, Any]:
         # Erlang exports an empty map as an empty list.
         attributes[name] = default if value is None or (value == [] and name != "value") else value
     if "tags" in attributes:
-        attributes["tags"] = _words(attributes["tags"])
+        attributes["tags"] = _string_list(attributes["tags"])
     if section == "queues":
         attributes["arguments"] = {"x-queue-type": entry.get("type") or "classic", **attributes["arguments"]}
     return attributes
 
 
-def live(definitions: Mapping[str, Any]) -> Objects:
+def parse_definitions(definitions: Mapping[str, Any]) -> Objects:
     """Return the objects in a cluster's definitions."""
     return {
-        identity(section, entry): essence(section, entry)
+        identity(section, entry): normalize(section, entry)
         for section in SECTIONS
         for entry in definitions.get(section, [])
     }
@@ -111,7 +111,7 @@ def user_of(key: Key) -> str | None:
     return key[1] if key[0] == "users" else key[2] if key[0].endswith("permissions") else None
 
 
-def needs(key: Key) -> list[Key]:
+def dependencies(key: Key) -> list[Key]:
     """List the objects that this object depends on."""
     section, *names = key
     if section in ("users", "vhosts"):
@@ -133,7 +133,7 @@ def transient(objects: Objects) -> set[Key]:
         for key, attributes in objects.items()
         if key[0] == "queues" and (key[2].startswith(BUILT_IN) or not attributes["durable"])
     }
-    return queues | {key for key in objects if queues.intersection(needs(key))}
+    return queues | {key for key in objects if queues.intersection(dependencies(key))}
 
 
 def describe(key: Key) -> str:
@@ -159,7 +159,7 @@ class _Reader:
         if unknown := sorted(set(map(str, self.given)) - set(names)):
             raise Failed(f"{where}.{unknown[0]}: unknown key; valid keys are {', '.join(names)}")
 
-    def _take(self, name: str, default: Any, convert: Callable[[Any], Any], what: str) -> Any:
+    def _convert(self, name: str, default: Any, convert: Callable[[Any], Any], what: str) -> Any:
         value = self.given.get(name)
         if value is None:
             return default
@@ -168,13 +168,13 @@ class _Reader:
         except (TypeError, ValueError):
             raise Failed(f"{self.where}.{name}: {value!r} is not a valid {what}") from None
 
-    def text(self, name: str, default: str = "") -> str:
+    def string(self, name: str, default: str = "") -> str:
         if isinstance(self.given.get(name), (list, Mapping)):
             raise Failed(f"{self.where}.{name}: must be a single string; to match several names, use '^(one|two)$'")
-        return str(self._take(name, default, _text, "string; put the value in quotes"))
+        return str(self._convert(name, default, _string, "string; put the value in quotes"))
 
     def choice(self, name: str, default: str, choices: Iterable[str]) -> str:
-        if (value := self.text(name, default)) not in choices:
+        if (value := self.string(name, default)) not in choices:
             raise Failed(f"{self.where}.{name}: {value!r} is not one of {', '.join(choices)}")
         return value
 
@@ -186,32 +186,32 @@ class _Reader:
         return items
 
     def number(self, name: str, default: int = 0) -> int:
-        return int(self._take(name, default, lambda value: int(_text(value)), "integer"))
+        return int(self._convert(name, default, lambda value: int(_string(value)), "integer"))
 
-    def truth(self, name: str, *, default: bool) -> bool:
-        return bool(self._take(name, default, boolean, "boolean: use true or false"))
+    def boolean(self, name: str, *, default: bool) -> bool:
+        return bool(self._convert(name, default, boolean, "boolean: use true or false"))
 
-    def words(self, name: str) -> list[str]:
-        return list(self._take(name, [], _words, "list"))
+    def string_list(self, name: str) -> list[str]:
+        return list(self._convert(name, [], _string_list, "list"))
 
     def mapping(self, name: str) -> dict[str, Any]:
-        return dict(self._take(name, {}, _mapping, "mapping"))
+        return dict(self._convert(name, {}, _mapping, "mapping"))
 
     def entries(self, name: str) -> list[Any]:
-        return list(self._take(name, [], _entries, "list"))
+        return list(self._convert(name, [], _entries, "list"))
 
     def limits(self, *known: str) -> dict[str, int]:
         limits = self.mapping("limits")
         return {name: _Reader(f"{self.where}.limits", limits, known).number(name) for name in limits}
 
 
-def _text(value: Any) -> str:
+def _string(value: Any) -> str:
     if isinstance(value, bool):
         raise TypeError
     return str(value)
 
 
-def _words(value: Any) -> list[str]:
+def _string_list(value: Any) -> list[str]:
     return value.replace(",", " ").split() if isinstance(value, str) else list(map(str, value))
 
 
@@ -233,7 +233,7 @@ VHOST = (
 )
 
 
-def vhosts(declared: Mapping[str, Any]) -> Objects:
+def parse_vhosts(declared: Mapping[str, Any]) -> Objects:
     """Return the objects that rabbitmq_vhosts declares. Raises Failed with the path of the invalid key."""
     objects: Objects = {}
     for vhost, entry in declared.items():
@@ -242,8 +242,8 @@ def vhosts(declared: Mapping[str, Any]) -> Objects:
         reader = _Reader(where, entry, VHOST)
         kind = reader.choice("default_queue_type", "quorum", QUEUE_TYPES)
         objects["vhosts", name] = {
-            "description": reader.text("description"),
-            "tags": reader.words("tags"),
+            "description": reader.string("description"),
+            "tags": reader.string_list("tags"),
             "default_queue_type": kind,
         }
         if limits := reader.limits("max-connections", "max-queues"):
@@ -269,17 +269,17 @@ def vhosts(declared: Mapping[str, Any]) -> Objects:
 def _exchange(where: str, spec: Any) -> dict[str, Any]:
     reader = _Reader(where, spec, SECTIONS["exchanges"][1])
     return {
-        "type": reader.text("type", "direct"),
-        "durable": reader.truth("durable", default=True),
-        "auto_delete": reader.truth("auto_delete", default=False),
-        "internal": reader.truth("internal", default=False),
+        "type": reader.string("type", "direct"),
+        "durable": reader.boolean("durable", default=True),
+        "auto_delete": reader.boolean("auto_delete", default=False),
+        "internal": reader.boolean("internal", default=False),
         "arguments": reader.mapping("arguments"),
     }
 
 
 def _queue(where: str, spec: Any, kind: str) -> dict[str, Any]:
     reader = _Reader(where, spec, ("type", *SECTIONS["queues"][1]))
-    durable, auto_delete = reader.truth("durable", default=True), reader.truth("auto_delete", default=False)
+    durable, auto_delete = reader.boolean("durable", default=True), reader.boolean("auto_delete", default=False)
     arguments = {"x-queue-type": reader.choice("type", kind, QUEUE_TYPES), **reader.mapping("arguments")}
     if arguments["x-queue-type"] != "classic" and (auto_delete or not durable):
         raise Failed(f"{where}: only a queue with `type: classic` can have `durable: false` or `auto_delete: true`")
@@ -288,26 +288,34 @@ def _queue(where: str, spec: Any, kind: str) -> dict[str, Any]:
 
 def _binding(where: str, vhost: str, spec: Any) -> Key:
     reader = _Reader(where, spec, ("source", "queue", "exchange", "routing_key", "arguments"))
-    kind = "queue" if reader.text("queue") else "exchange"
-    if not reader.text("source") or not reader.text(kind) or (reader.text("queue") and reader.text("exchange")):
+    kind = "queue" if reader.string("queue") else "exchange"
+    if not reader.string("source") or not reader.string(kind) or (reader.string("queue") and reader.string("exchange")):
         raise Failed(f"{where}: needs a source, and either a destination queue or a destination exchange")
     arguments = json.dumps(reader.mapping("arguments"), sort_keys=True)
-    return ("bindings", vhost, reader.text("source"), kind, reader.text(kind), reader.text("routing_key"), arguments)
+    return (
+        "bindings",
+        vhost,
+        reader.string("source"),
+        kind,
+        reader.string(kind),
+        reader.string("routing_key"),
+        arguments,
+    )
 
 
 def _policy(where: str, spec: Any) -> dict[str, Any]:
     reader = _Reader(where, spec, ("pattern", "apply_to", "definition", "priority"))
-    if not reader.text("pattern") or not reader.mapping("definition"):
+    if not reader.string("pattern") or not reader.mapping("definition"):
         raise Failed(f"{where}: needs a pattern and a definition")
     return {
-        "pattern": reader.text("pattern"),
-        "apply-to": reader.text("apply_to", "queues"),
+        "pattern": reader.string("pattern"),
+        "apply-to": reader.string("apply_to", "queues"),
         "definition": reader.mapping("definition"),
         "priority": reader.number("priority"),
     }
 
 
-def users(declared: Iterable[Mapping[str, Any]]) -> Objects:
+def parse_users(declared: Iterable[Mapping[str, Any]]) -> Objects:
     """Return the objects for a list of users from the `rabbitmq_users` lookup, without their passwords."""
     objects: Objects = {}
     for entry in declared:
@@ -315,13 +323,13 @@ def users(declared: Iterable[Mapping[str, Any]]) -> Objects:
         where = f"rabbitmq_users.{name}"
         reader = _Reader(where, entry, ("name", "password", "tags", "limits", "permissions", "topic_permissions"))
         objects["users", name] = {
-            "tags": reader.words("tags"),
+            "tags": reader.string_list("tags"),
             "limits": reader.limits("max-connections", "max-channels"),
         }
         for vhost, permissions in reader.mapping("permissions").items():
             inner = _Reader(f"{where}.permissions.{vhost}", permissions, SECTIONS["permissions"][1])
             objects["permissions", vhost, name] = {
-                permission: inner.text(permission) for permission in ("configure", "write", "read")
+                permission: inner.string(permission) for permission in ("configure", "write", "read")
             }
         for vhost, exchanges in reader.mapping("topic_permissions").items():
             for exchange, permissions in _Reader(
@@ -329,6 +337,6 @@ def users(declared: Iterable[Mapping[str, Any]]) -> Objects:
             ).given.items():
                 inner = _Reader(f"{where}.topic_permissions.{vhost}.{exchange}", permissions, ("write", "read"))
                 objects["topic_permissions", vhost, name, str(exchange)] = {
-                    permission: inner.text(permission) for permission in ("write", "read")
+                    permission: inner.string(permission) for permission in ("write", "read")
                 }
     return objects

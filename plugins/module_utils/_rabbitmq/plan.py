@@ -20,13 +20,17 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.give_up import Loss, withheld
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import SOON, Refused, path
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss, unconfirmed
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import REQUEST_TIMEOUT, Refused, path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import held
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import ALL, EMPTIED, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import queue_usage
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import (
+    BULK_TIMEOUT,
+    VHOST_DELETE_TIMEOUT,
+    Client,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import (
-    FIXED,
+    IMMUTABLE,
     LIMITS,
     OPERATOR,
     SHA256,
@@ -34,10 +38,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model 
     Key,
     Objects,
     Password,
+    dependencies,
     describe,
     entry_of,
-    live,
-    needs,
+    parse_definitions,
     vhost_of,
 )
 
@@ -46,7 +50,7 @@ LEDGER = "holdfast-declared"
 #: The contents of a virtual host, other than bindings and permissions.
 CONTENT = ("queues", "exchanges", "policies", "parameters")
 #: Deletion order: dependents first. A running shovel would recreate its queues.
-GOING = (
+DELETION_ORDER = (
     "parameters",
     "bindings",
     "queues",
@@ -59,26 +63,26 @@ GOING = (
 )
 
 
-def hashed(password: str | None, salt: bytes) -> str:
+def hash_password(password: str | None, salt: bytes) -> str:
     """Hash a password as RabbitMQ does (rabbitmq.com/docs/passwords). An empty hash disables password login."""
     if password is None:
         return ""
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()
 
 
-def kept(password: str | None, user: Mapping[str, Any] | None) -> str:
+def reuse_or_create_hash(password: str | None, user: Mapping[str, Any] | None) -> str:
     """Return the user's existing hash if it matches the password, or else a new hash."""
     current = str((user or {}).get("password_hash", ""))
     if user and user.get("hashing_algorithm") == SHA256:
-        candidate = hashed(password, base64.b64decode(current)[:4])
+        candidate = hash_password(password, base64.b64decode(current)[:4])
         if hmac.compare_digest(candidate, current):
             return current
-    return hashed(password, os.urandom(4))
+    return hash_password(password, os.urandom(4))
 
 
 def credential(password: Password, user: Mapping[str, Any] | None) -> dict[str, str]:
     """Return the fields of a user's entry that hold the password."""
-    value, algorithm = password if isinstance(password, Hash) else (kept(password, user), SHA256)
+    value, algorithm = password if isinstance(password, Hash) else (reuse_or_create_hash(password, user), SHA256)
     return {"password_hash": value, "hashing_algorithm": algorithm}
 
 
@@ -87,7 +91,7 @@ def fingerprint(made: Mapping[str, Any]) -> str:
     return hashlib.sha256(json.dumps(made, sort_keys=True).encode()).hexdigest()[:12]
 
 
-def shown(made: Any) -> str:
+def format_masked(made: Any) -> str:
     """Format an object for a diff, masking the credentials in broker URIs."""
     return re.sub(r"://[^/@\s\"]+@", "://***@", json.dumps(made, sort_keys=True, indent=1, ensure_ascii=False))
 
@@ -118,12 +122,12 @@ class Plan:
     spared: list[str] = field(default_factory=list)
 
     @property
-    def due(self) -> bool:
+    def has_changes(self) -> bool:
         """Whether any change is pending."""
         return bool(self.writes or self.goes or self.ledger != self.former)
 
 
-def declared(definitions: Mapping[str, Any]) -> dict[Key, str]:
+def read_ledger(definitions: Mapping[str, Any]) -> dict[Key, str]:
     """Return the fingerprints of the objects that this site declared before. Raises Failed for a newer format."""
     entries = {entry["name"]: entry["value"] for entry in definitions.get("global_parameters", [])}
     ledger = entries.get(LEDGER, {"format": 1, "objects": []})
@@ -139,7 +143,7 @@ def ledger_value(ledger: Mapping[Key, str]) -> dict[str, Any]:
 
 def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mapping[str, Any]) -> Plan:
     """Compute the required changes. passwords: of the declared users. definitions: of the live cluster."""
-    existing, before = live(definitions), declared(definitions)
+    existing, before = parse_definitions(definitions), read_ledger(definitions)
     accounts = {entry["name"]: entry for entry in definitions.get("users", [])}
     changes = Plan(
         has=existing, former=before, ledger={key: fingerprint(attributes) for key, attributes in wanted.items()}
@@ -157,17 +161,19 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
                 changes.words.append(f"{describe(key)}: set password")
         if current == attributes:
             continue
-        if current is not None and key[0] in FIXED:
+        if current is not None and key[0] in IMMUTABLE:
             changes.obstacles.append(
-                f"{describe(key)} exists as {shown(current)} and cannot be changed to {shown(attributes)}: "
+                f"{describe(key)} exists as {format_masked(current)} and cannot be changed to {format_masked(attributes)}: "
                 "declare it as it is, or delete it once its contents are no longer needed"
             )
             continue
         changes.writes.setdefault(key[0], []).append(entry)
-        changes.words.append(f"{describe(key)}: {'created' if current is None else _difference(current, attributes)}")
-        changes.before += [] if current is None else [f"{describe(key)} {shown(current)}"]
-        changes.after.append(f"{describe(key)} {shown(attributes)}")
-    for key in sorted(set(before) - set(wanted), key=lambda one: (GOING.index(one[0]), one)):
+        changes.words.append(
+            f"{describe(key)}: {'created' if current is None else _describe_changes(current, attributes)}"
+        )
+        changes.before += [] if current is None else [f"{describe(key)} {format_masked(current)}"]
+        changes.after.append(f"{describe(key)} {format_masked(attributes)}")
+    for key in sorted(set(before) - set(wanted), key=lambda one: (DELETION_ORDER.index(one[0]), one)):
         if key not in existing:
             continue
         if fingerprint(existing[key]) != before[key]:
@@ -178,7 +184,7 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
     changes.obstacles += [
         f"{describe(key)} needs {describe(dependency)}, which is no longer declared: remove both or neither"
         for key in wanted
-        for dependency in needs(key)
+        for dependency in dependencies(key)
         if dependency in deleted
     ]
     vhosts = {key[1] for key in changes.goes if key[0] == "vhosts"}
@@ -186,56 +192,60 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
     return changes
 
 
-def _difference(now: Mapping[str, Any], made: Mapping[str, Any]) -> str:
+def _describe_changes(now: Mapping[str, Any], made: Mapping[str, Any]) -> str:
     """Describe the fields that differ. Include values only if they are short and cannot contain a password."""
     return ", ".join(
-        f"set {name}" if isinstance(value, (dict, list)) else f"set {name} from {shown(now[name])} to {shown(value)}"
+        f"set {name}"
+        if isinstance(value, (dict, list))
+        else f"set {name} from {format_masked(now[name])} to {format_masked(value)}"
         for name, value in made.items()
         if now[name] != value
     )
 
 
-def removals_of(changes: Plan, queues: Iterable[held.Queue]) -> Plan:
+def removals_of(changes: Plan, queues: Iterable[queue_usage.Queue]) -> Plan:
     """Reduce a plan to the deletions that remove these queues."""
     keys: set[Key] = {key for vhost, name in queues for key in (("queues", vhost, name), ("vhosts", vhost))}
     deletions = [key for key in changes.goes if key in keys]
     return Plan(goes=deletions, former=changes.former, ledger=dict(changes.former), has=changes.has)
 
 
-def look(client: Client, member: str) -> dict[str, Any]:
+def get_definitions(client: Client, member: str) -> dict[str, Any]:
     """Fetch the cluster's definitions from a member."""
-    definitions: dict[str, Any] = client.ask(member, "/definitions", seconds=ALL)
+    definitions: dict[str, Any] = client.request_member(member, "/definitions", seconds=BULK_TIMEOUT)
     return definitions
 
 
-def spare(client: Client, member: str, node: str, changes: Plan, given_up: Collection[str]) -> None:
+def keep_objects_in_use(client: Client, member: str, node: str, changes: Plan, given_up: Collection[str]) -> None:
     """Cancel deletions that would lose messages or undeclared objects, unless the loss is confirmed by name.
 
     node: the member's RabbitMQ node name.
     """
-    queues: dict[Key, list[held.Queue]] = {key: [(key[1], key[2])] for key in changes.goes if key[0] == "queues"}
+    queues: dict[Key, list[queue_usage.Queue]] = {key: [(key[1], key[2])] for key in changes.goes if key[0] == "queues"}
     for key in (key for key in changes.goes if key[0] == "vhosts"):
         # Unlike the definitions, this list includes exclusive queues.
-        listed = client.ask(member, f"/queues{path(key[1])}?disable_stats=true&columns=name", seconds=ALL)
+        listed = client.request_member(
+            member, f"/queues{path(key[1])}?disable_stats=true&columns=name", seconds=BULK_TIMEOUT
+        )
         queues[key] = [(key[1], queue["name"]) for queue in listed]
-    usage = held.usage(node, [queue for group in queues.values() for queue in group])
+    usage = queue_usage.usage(node, [queue for group in queues.values() for queue in group])
     for key in list(changes.goes):
         inside = queues.get(key, [])
-        reason = held.at_risk(usage[queue] for queue in inside) or _used_by_others(changes, key, inside)
+        reason = queue_usage.at_risk(usage[queue] for queue in inside) or _used_by_others(changes, key, inside)
         names = [key[1], "exchange", key[2]] if key[0] == "exchanges" else key[1:]
         loss = Loss("/".join(["rabbitmq", *names]), f"{describe(key)} is no longer declared, but {reason}")
         if reason and loss.name not in given_up:
             changes.goes.remove(key)
-            changes.spared += withheld([loss], given_up)
+            changes.spared += unconfirmed([loss], given_up)
             owned = [other for other in changes.former if vhost_of(other) == key[1]] if key[0] == "vhosts" else [key]
             changes.ledger |= {other: changes.former[other] for other in owned}
     changes.words += [f"{describe(key)}: removed" for key in changes.goes]
 
 
-def _used_by_others(changes: Plan, key: Key, queues: Iterable[held.Queue]) -> str:
+def _used_by_others(changes: Plan, key: Key, queues: Iterable[queue_usage.Queue]) -> str:
     """Describe the undeclared objects that would be deleted together with an exchange or virtual host."""
     if key[0] == "exchanges":
-        lost = {other for other in changes.has if other[0] == "bindings" and key in needs(other)}
+        lost = {other for other in changes.has if other[0] == "bindings" and key in dependencies(other)}
     elif key[0] == "vhosts":
         lost = {other for other in changes.has if other[0] in CONTENT and other[1] == key[1]}
         lost |= {("queues", *queue) for queue in queues}
@@ -258,32 +268,34 @@ def write(client: Client, member: str, entries: Mapping[str, list[dict[str, Any]
             step = 2 if link else 1 if section in ("queues", "bindings") else 0
             steps[step].setdefault(section, []).append(entry)
     for body in filter(None, steps):
-        client.ask(member, "/definitions", method="POST", body=body, seconds=ALL)
+        client.request_member(member, "/definitions", method="POST", body=body, seconds=BULK_TIMEOUT)
 
 
-def carry_out(client: Client, member: str, changes: Plan) -> None:
+def apply_plan(client: Client, member: str, changes: Plan) -> None:
     """Import and delete the planned objects, and record the declared ones. Raises Failed.
 
     Every step is idempotent. If a response is lost, the caller reads the cluster again and retries.
     """
     write(client, member, changes.writes)
     for user, limit in changes.cleared:
-        client.ask(member, f"/user-limits{path(user, limit)}", method="DELETE")
+        client.request_member(member, f"/user-limits{path(user, limit)}", method="DELETE")
     # A shovel that runs while its virtual host is deleted leaves an orphaned queue behind.
     links = [key for key in changes.has if key[0] == "parameters" and ("vhosts", key[1]) in changes.goes]
     for key in [*(key for key in links if key[2] not in (LIMITS, OPERATOR)), *changes.goes]:
         try:
-            seconds = EMPTIED if key[0] == "vhosts" else SOON
-            client.ask(member, _address(client, member, key), method="DELETE", seconds=seconds)
+            seconds = VHOST_DELETE_TIMEOUT if key[0] == "vhosts" else REQUEST_TIMEOUT
+            client.request_member(member, _deletion_path(client, member, key), method="DELETE", seconds=seconds)
         except Refused as refusal:
             if refusal.status != HTTPStatus.NOT_FOUND:  # already deleted with its parent
                 raise
     if changes.ledger != changes.former:
         body = {"value": ledger_value(changes.ledger)}
-        client.ask(member, f"/global-parameters{path(LEDGER)}", method="PUT", body=body, seconds=ALL)
+        client.request_member(
+            member, f"/global-parameters{path(LEDGER)}", method="PUT", body=body, seconds=BULK_TIMEOUT
+        )
 
 
-def _address(client: Client, member: str, key: Key) -> str:
+def _deletion_path(client: Client, member: str, key: Key) -> str:
     """Return the API path for deleting an object."""
     section, *names = key
     if section == "parameters":
@@ -293,7 +305,7 @@ def _address(client: Client, member: str, key: Key) -> str:
         return f"/{section.replace('_', '-')}{path(*names)}"
     vhost, source, kind, destination, routing, arguments = names
     base = f"/bindings{path(vhost)}/e{path(source)}/{kind[0]}{path(destination)}"
-    for binding in client.ask(member, base):
+    for binding in client.request_member(member, base):
         if binding["routing_key"] == routing and binding["arguments"] == json.loads(arguments):
             return f"{base}{path(binding['properties_key'])}"
     return f"{base}/none"

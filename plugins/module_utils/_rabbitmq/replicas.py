@@ -9,13 +9,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import ALL, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import BULK_TIMEOUT, Client
 
 #: Number of replicas that a queue needs to survive the loss of one.
-WANTED = 3
+TARGET_REPLICAS = 3
 
 #: In the management API, `online` lists the members whose node is running, even if their replica is not.
-SURVEY = """
+LIST_REPLICAS = """
     [begin
         {resource, VHost, queue, Name} = amqqueue:get_name(Queue),
         maps:from_list([{vhost, VHost}, {name, Name} | rabbit_amqqueue:info(Queue, [type, members, online])])
@@ -33,33 +33,35 @@ REBALANCE = """
 """
 
 
-def survey(node: str) -> list[dict[str, Any]]:
+def list_replicas(node: str) -> list[dict[str, Any]]:
     """Return `vhost`, `name`, `members` and `online` of each quorum queue and stream. Raises Failed."""
-    return list(erlang.evaluate(node, SURVEY))
+    return list(erlang.evaluate(node, LIST_REPLICAS))
 
 
 def degraded(queue: Mapping[str, Any], size: int) -> str:
     """Return what is wrong with a queue's replicas in a cluster of `size` members; empty if nothing is."""
     if offline := sorted(set(queue["members"]) - set(queue.get("online") or ())):
         return f"is not replicated to {', '.join(offline)}"
-    target = min(WANTED, size)
+    target = min(TARGET_REPLICAS, size)
     return f"has {len(queue['members'])} of {target} replicas" if len(queue["members"]) < target else ""
 
 
-def short_streams(queues: Iterable[Mapping[str, Any]], node: str, size: int) -> list[tuple[str, str]]:
+def under_replicated_streams(queues: Iterable[Mapping[str, Any]], node: str, size: int) -> list[tuple[str, str]]:
     """Select the streams that have too few replicas, and none on this node."""
     return [
         (queue["vhost"], queue["name"])
         for queue in queues
         if queue.get("type") == "stream" and "members" in queue
-        if node not in queue["members"] and len(queue["members"]) < min(WANTED, size)
+        if node not in queue["members"] and len(queue["members"]) < min(TARGET_REPLICAS, size)
     ]
 
 
-def missing_here(client: Client, member: str, node: str, size: int) -> list[tuple[str, str]]:
+def streams_needing_replica(client: Client, member: str, node: str, size: int) -> list[tuple[str, str]]:
     """List the streams that need a replica on this member. Raises Failed."""
-    queues = client.ask(member, "/queues?disable_stats=true&columns=name,vhost,type,members", seconds=ALL)
-    return short_streams(queues, node, size)
+    queues = client.request_member(
+        member, "/queues?disable_stats=true&columns=name,vhost,type,members", seconds=BULK_TIMEOUT
+    )
+    return under_replicated_streams(queues, node, size)
 
 
 def add(node: str, streams: Sequence[tuple[str, str]]) -> list[str]:

@@ -28,12 +28,16 @@ def select(backup: Mapping[str, Any], current: Mapping[str, Any]) -> Selection:
     An object that was declared at the time of the backup and is missing now was removed from the inventory, so it stays
     deleted. The exception is a virtual host with objects that applications created.
     """
-    saved, existing, ledger = model.live(backup), model.live(current), plan.declared(backup)
+    saved, existing, ledger = (
+        model.parse_definitions(backup),
+        model.parse_definitions(current),
+        plan.read_ledger(backup),
+    )
     missing = set(saved) - set(existing) - model.transient(saved)
     selected = {key for key in missing if ledger.get(key) != plan.fingerprint(saved[key])}
     selected |= missing & {("vhosts", key[1]) for key in selected if key[0] in plan.CONTENT}
     available = selected | set(existing)
-    selected = {key for key in selected if available.issuperset(model.needs(key))}
+    selected = {key for key in selected if available.issuperset(model.dependencies(key))}
     entries = {
         key: {**entry, **model.entry_of(key, saved[key])}  # the original entry has the password hash
         for section in model.SECTIONS

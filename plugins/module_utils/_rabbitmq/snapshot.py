@@ -23,7 +23,7 @@ DEFINITIONS = "definitions.json"
 ACCESS = Path("/etc/holdfast/rabbitmq/access.json")
 
 
-def ask(access: dict[str, str], path: str) -> bytes:
+def api_get(access: dict[str, str], path: str) -> bytes:
     """Return the response body of a management API request. Exit with the error if the request fails."""
     passwords = urllib.request.HTTPPasswordMgrWithPriorAuth()
     passwords.add_password(None, access["url"], access["user"], access["password"], is_authenticated=True)
@@ -40,12 +40,12 @@ def ask(access: dict[str, str], path: str) -> bytes:
     return body
 
 
-def turn(nodes: list[dict[str, Any]], node: str) -> bool:
+def is_backup_node(nodes: list[dict[str, Any]], node: str) -> bool:
     """Return whether this node takes the backup."""
     return node == min((entry["name"] for entry in nodes if entry.get("running")), default=node)
 
 
-def figures(definitions: dict[str, Any]) -> dict[str, Any]:
+def backup_statistics(definitions: dict[str, Any]) -> dict[str, Any]:
     """Return the backup statistics for the manifest."""
     counted = ("vhosts", "users", "queues", "exchanges", "policies")
     return {"version": definitions["rabbitmq_version"], **{name: len(definitions[name]) for name in counted}}
@@ -55,11 +55,11 @@ def main() -> int:
     """Write the backup and print its statistics."""
     os.umask(0o077)
     access = json.loads(ACCESS.read_text(encoding="utf-8"))
-    if not turn(json.loads(ask(access, "/nodes?columns=name,running")), access["node"]):
+    if not is_backup_node(json.loads(api_get(access, "/nodes?columns=name,running")), access["node"]):
         return NOT_MY_TURN
-    definitions = ask(access, "/definitions")
+    definitions = api_get(access, "/definitions")
     Path(sys.argv[1], DEFINITIONS).write_bytes(definitions)
-    print(json.dumps(figures(json.loads(definitions))))
+    print(json.dumps(backup_statistics(json.loads(definitions))))
     return 0
 
 

@@ -16,7 +16,7 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Run a local health check, because listing the nodes would wait for those that are down. Raises Failed."""
     access = guard["access"]
     client = Client(guard["members"], access["ca"], access["user"], access["password"])
-    alarm = client.objection(guard["name"], "local-alarms")
+    alarm = client.health_check(guard["name"], "local-alarms")
     return Report(problems=[alarm] if alarm else [])
 
 

@@ -9,11 +9,11 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import tried
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import preflight
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import data, snapshot, state
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import info
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_info
 
 #: The Debian package's configuration. The managed server uses the same package with a different configuration.
 CONFIGURATION = Path("/etc/redis/redis.conf")
@@ -31,7 +31,7 @@ class Server:
     password: str = field(repr=False)
 
     @classmethod
-    def of(cls, told: Mapping[str, str]) -> Server:
+    def from_settings(cls, told: Mapping[str, str]) -> Server:
         """Build the server from its settings, using the Redis defaults for missing ones."""
         return cls(
             port=told.get("port", "6379"),
@@ -57,12 +57,12 @@ class Server:
         return output
 
 
-def size(text: str) -> int:
+def parse_size(text: str) -> int:
     """Convert a Redis size, such as 512mb, to bytes."""
-    return int(state.plain(text) or 0)
+    return int(state.normalize(text) or 0)
 
 
-def reasons(facts: Mapping[str, str], memory: int) -> list[str]:
+def adoption_problems(facts: Mapping[str, str], memory: int) -> list[str]:
     """Return the reasons why the data cannot be adopted.
 
     facts: the server's INFO fields. memory: the new server's memory limit in bytes, or 0 for no limit.
@@ -80,23 +80,23 @@ def reasons(facts: Mapping[str, str], memory: int) -> list[str]:
     return problems
 
 
-def save(server: Server, unit: str, memory: int, place: Path) -> None:
+def save_and_stop(server: Server, unit: str, memory: int, place: Path) -> None:
     """Save all data of the running server, then stop it. Raises Failed, leaving the server running."""
 
     def check_server() -> Collection[str]:
-        return reasons(info(server.call("INFO", "everything")), memory)
+        return adoption_problems(parse_info(server.call("INFO", "everything")), memory)
 
     def check_save() -> Collection[str]:
         server.call("SAVE")  # if saving fails now, it would also fail at shutdown
-        return tried.room(place, 2 * server.snapshot.stat().st_size + 2**26)
+        return preflight.check_free_space(place, 2 * server.snapshot.stat().st_size + 2**26)
 
-    tried.insist("adoption of the Redis server", check_server)
-    tried.insist("adoption of the Redis server", check_save)
+    preflight.require("adoption of the Redis server", check_server)
+    preflight.require("adoption of the Redis server", check_save)
     server.call("CONFIG", "SET", "save", "3600 1")  # with a save point, Redis saves its last changes at shutdown
     run(["systemctl", "stop", unit], timeout=1800)
 
 
-def stale(server: Server) -> bool:
+def is_snapshot_stale(server: Server) -> bool:
     """Return whether a stopped server has data that is missing from its snapshot."""
     if not server.snapshot.exists():
         return True
@@ -104,14 +104,14 @@ def stale(server: Server) -> bool:
     return max(aof_mtimes, default=0) > server.snapshot.stat().st_mtime
 
 
-def take(server: Server, place: Path) -> int:
+def import_snapshot(server: Server, place: Path) -> int:
     """Copy the stopped server's snapshot to the new server, and return the number of keys. Raises Failed."""
-    if stale(server):
+    if is_snapshot_stale(server):
         raise Failed(
             f"{server.snapshot} does not contain all of the server's data: start the server with its previous "
             "configuration, or make it save a snapshot (`redis-cli save`), then rerun"
         )
-    count = snapshot.keys(run(["redis-check-rdb", str(server.snapshot)], user="redis").out)
+    count = snapshot.parse_key_count(run(["redis-check-rdb", str(server.snapshot)], user="redis").out)
     temporary = place / f"{data.SNAPSHOT}.adopted"
     argv = ["cp", "--reflink=auto", "--", str(server.snapshot), str(temporary)]
     run(argv, user="redis", timeout=3600)

@@ -18,7 +18,7 @@ from typing import Any, Union
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-Word = Union[str, int]
+Argument = Union[str, int]
 
 
 class Unreachable(Failed):
@@ -77,23 +77,23 @@ class Client:
             self._stream.close()
         self._stream, self._rest = None, b""
 
-    def call(self, *words: Word) -> Any:
+    def call(self, *words: Argument) -> Any:
         """Send one command and return its reply. Raises Unreachable, Refused, or Failed for an error reply."""
         reply = self.pipeline([words])[0]
         if isinstance(reply, Error):
             raise Failed(f"redis {self.server} rejected {' '.join(map(str, words[:2]))}: {reply.text}")
         return reply
 
-    def pipeline(self, commands: Sequence[Sequence[Word]]) -> list[Any]:
+    def pipeline(self, commands: Sequence[Sequence[Argument]]) -> list[Any]:
         """Send all commands at once and return their replies, including errors. Raises Unreachable and Refused."""
         if self._stream is None:
             self.log_in()
-        return self._ask(commands)
+        return self._exchange(commands)
 
-    def unauthenticated(self, *words: Word) -> Any:
+    def call_unauthenticated(self, *words: Argument) -> Any:
         """Send a command without authenticating. A secured server returns an Error. Raises Unreachable."""
         self._connect()
-        return self._ask([words])[0]
+        return self._exchange([words])[0]
 
     def _connect(self) -> None:
         try:
@@ -108,7 +108,7 @@ class Client:
         self._connect()
         message = "no password is available"
         for password in self.passwords:
-            reply = self._ask([("AUTH", self.user, password)])[0]
+            reply = self._exchange([("AUTH", self.user, password)])[0]
             if not isinstance(reply, Error):
                 return
             message = reply.text
@@ -118,21 +118,21 @@ class Client:
             f"redis {self.server} did not authenticate {self.user}: {message}"
         )
 
-    def _open(self) -> ssl.SSLSocket:
+    def _require_stream(self) -> ssl.SSLSocket:
         if self._stream is None:
             raise OSError("the connection is closed")
         return self._stream
 
-    def _ask(self, commands: Sequence[Sequence[Word]]) -> list[Any]:
+    def _exchange(self, commands: Sequence[Sequence[Argument]]) -> list[Any]:
         try:
-            self._open().sendall(b"".join(map(encode, commands)))
-            return [self._reply() for _ in commands]
+            self._require_stream().sendall(b"".join(map(encode, commands)))
+            return [self._read_reply() for _ in commands]
         except (OSError, ValueError, IndexError) as error:
             self.close()
             raise Unreachable(f"redis {self.server} is not responding: {error}") from error
 
-    def _reply(self) -> Any:
-        line = self._until_line()
+    def _read_reply(self) -> Any:
+        line = self._read_line()
         kind, rest = line[:1], line[1:]
         if kind == b"+":
             return rest.decode()
@@ -141,48 +141,48 @@ class Client:
         if kind == b":":
             return int(rest)
         if kind == b"$":
-            return None if int(rest) < 0 else self._exactly(int(rest)).decode(errors="surrogateescape")
+            return None if int(rest) < 0 else self._read_bulk(int(rest)).decode(errors="surrogateescape")
         if kind == b"*":
-            return None if int(rest) < 0 else [self._reply() for _ in range(int(rest))]
+            return None if int(rest) < 0 else [self._read_reply() for _ in range(int(rest))]
         raise ValueError(f"a reply that starts with {kind!r} is not a valid Redis reply")
 
-    def _more(self) -> None:
-        chunk = self._open().recv(1 << 16)
+    def _fill_buffer(self) -> None:
+        chunk = self._require_stream().recv(1 << 16)
         if not chunk:
             raise OSError("the server closed the connection")
         self._rest += chunk
 
-    def _until_line(self) -> bytes:
+    def _read_line(self) -> bytes:
         while b"\r\n" not in self._rest:
-            self._more()
+            self._fill_buffer()
         line, _, self._rest = self._rest.partition(b"\r\n")
         return line
 
-    def _exactly(self, count: int) -> bytes:
+    def _read_bulk(self, count: int) -> bytes:
         while len(self._rest) < count + 2:
-            self._more()
+            self._fill_buffer()
         data, self._rest = self._rest[:count], self._rest[count + 2 :]
         return data
 
 
-def encode(words: Sequence[Word]) -> bytes:
+def encode(words: Sequence[Argument]) -> bytes:
     """Encode a command in RESP."""
     parts = [str(word).encode(errors="surrogateescape") for word in words]
     return b"*%d\r\n" % len(parts) + b"".join(b"$%d\r\n%s\r\n" % (len(part), part) for part in parts)
 
 
-def pairs(flat: Sequence[Any] | None) -> dict[str, Any]:
+def parse_pairs(flat: Sequence[Any] | None) -> dict[str, Any]:
     """Convert a reply of alternating names and values to a mapping."""
     flat = flat or []
     return {str(flat[index]): flat[index + 1] for index in range(0, len(flat) - 1, 2)}
 
 
-def info(text: str) -> dict[str, str]:
+def parse_info(text: str) -> dict[str, str]:
     """Parse the output of INFO."""
     return dict(line.split(":", 1) for line in text.splitlines() if ":" in line and not line.startswith("#"))
 
 
-def split(address: str) -> tuple[str, int]:
+def split_address(address: str) -> tuple[str, int]:
     """Split `host:port` into host and port. Raises Failed."""
     host, _, port = address.rpartition(":")
     if not host or not port.isdigit():

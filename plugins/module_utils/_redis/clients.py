@@ -12,10 +12,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 
 #: Tolerance in seconds for clock skew, and for connection ages, which Redis reports as integers.
-SLACK = 1
+TOLERANCE = 1
 
 
-def seconds(value: str) -> float:
+def parse_timestamp(value: str) -> float:
     """Convert an ISO 8601 time in UTC to a Unix timestamp. Raises Failed."""
     try:
         parsed = datetime.fromisoformat(value.replace("Z", "+00:00"))
@@ -24,23 +24,23 @@ def seconds(value: str) -> float:
     return (parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)).timestamp()
 
 
-def old(text: str, now: float, since: Mapping[str, float]) -> list[str]:
+def old_connections(text: str, now: float, since: Mapping[str, float]) -> list[str]:
     """Describe the connections opened before their user's cutoff. text: CLIENT LIST output. now: the server's time."""
     connections = []
     for line in text.splitlines():
         client = dict(part.split("=", 1) for part in line.split(" ") if "=" in part)
         user = client.get("user", "")
-        if user in since and int(client.get("age", 0)) > now - since[user] + SLACK:
+        if user in since and int(client.get("age", 0)) > now - since[user] + TOLERANCE:
             name = f" ({client['name']})" if client.get("name") else ""
             connections.append(f"{user} from {client.get('addr', '?')}{name}")
     return connections
 
 
-def look(members: Mapping[str, str], access: Access, since: Mapping[str, float]) -> list[str]:
+def list_old_connections(members: Mapping[str, str], access: Access, since: Mapping[str, float]) -> list[str]:
     """List the old connections on all members. Raises Failed if a member is unreachable: its clients are unknown."""
     connections = []
     for name, address in members.items():
         with access.client(address) as client:
             (now, _), text = client.pipeline([("TIME",), ("CLIENT", "LIST")])
-        connections += [f"{connection} on {name}" for connection in old(text, int(now), since)]
+        connections += [f"{connection} on {name}" for connection in old_connections(text, int(now), since)]
     return connections

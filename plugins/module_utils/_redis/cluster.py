@@ -19,9 +19,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
     Client,
     Error,
     Server,
-    info,
-    pairs,
-    split,
+    parse_info,
+    parse_pairs,
+    split_address,
 )
 
 #: Options of every module that connects to a cluster, documented in the `redis` doc fragment.
@@ -38,7 +38,7 @@ OPTIONS: dict[str, Any] = {
 }
 
 #: Maximum replication lag of a replica, in bytes.
-BEHIND = 1024 * 1024
+MAX_LAG = 1024 * 1024
 
 
 @dataclass(frozen=True)
@@ -52,7 +52,7 @@ class Access:
 
     def client(self, address: str) -> Client:
         """Return a client for the member or Sentinel at `host:port`."""
-        host, port = split(address)
+        host, port = split_address(address)
         return Client(Server(host, port, self.ca, timeout=self.timeout), self.user, self.passwords)
 
 
@@ -99,23 +99,23 @@ class Sentinel:
 
 
 @dataclass(frozen=True)
-class Reading:
+class ClusterView:
     """The observed state of all declared members and Sentinels, by name."""
 
     members: Mapping[str, Member]
     sentinels: Mapping[str, Sentinel]
 
-    def named(self, address: str) -> str:
+    def name_of(self, address: str) -> str:
         """Return the name of the member at an address, or the address if no member has it."""
         return next((member.name for member in self.members.values() if member.address == address), address)
 
 
-def join(host: str, port: Any) -> str:
+def join_address(host: str, port: Any) -> str:
     """Format `host:port`, with brackets around an IPv6 address."""
     return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
 
 
-def claimed(reading: Reading) -> str:
+def reported_primary(reading: ClusterView) -> str:
     """Return the primary's address according to the Sentinels with the highest epoch, or an empty string."""
     reporting = [sentinel for sentinel in reading.sentinels.values() if not sentinel.error and sentinel.primary]
     if not reporting:
@@ -124,31 +124,31 @@ def claimed(reading: Reading) -> str:
     return Counter(sentinel.primary for sentinel in reporting if sentinel.epoch == highest_epoch).most_common(1)[0][0]
 
 
-def primary(reading: Reading) -> str:
+def live_primary(reading: ClusterView) -> str:
     """Return the address of the live primary, or an empty string if there is currently none.
 
     If no Sentinel reports a primary, use the only member with that role, or the only one with replicas. Raises Failed
     if that is ambiguous.
     """
     primaries = {member.address: member for member in reading.members.values() if member.role == "master"}
-    reported = claimed(reading)
+    reported = reported_primary(reading)
     if reported:
         return reported if reported in primaries else ""
     if len(primaries) > 1:
         primaries = {address: member for address, member in primaries.items() if member.attached}
     if len(primaries) > 1:
-        names = ", ".join(sorted(reading.named(address) for address in primaries))
+        names = ", ".join(sorted(reading.name_of(address) for address in primaries))
         raise Failed(f"several members are primaries, and no Sentinel reports which one is correct: {names}")
     return next(iter(primaries), "")
 
 
-def lag(reading: Reading, member: Member) -> int:
+def lag(reading: ClusterView, member: Member) -> int:
     """Return a member's replication lag in bytes."""
     primary_offset = max((other.offset for other in reading.members.values() if other.role == "master"), default=0)
     return max(0, primary_offset - member.offset)
 
 
-def unfit(reading: Reading, member: Member, leader: str, behind: int = BEHIND) -> str:
+def member_problem(reading: ClusterView, member: Member, leader: str, behind: int = MAX_LAG) -> str:
     """Return why a member is not in service, or an empty string. leader: the primary's address."""
     if member.error:
         return f"{member.name} is down: {member.error}"
@@ -159,44 +159,44 @@ def unfit(reading: Reading, member: Member, leader: str, behind: int = BEHIND) -
     if member.role == "master":
         return f"{member.name} is a second primary instead of a replica"
     if member.primary != leader:
-        return (
-            f"{member.name} replicates from {reading.named(member.primary)}, not {reading.named(leader) or 'a primary'}"
-        )
+        return f"{member.name} replicates from {reading.name_of(member.primary)}, not {reading.name_of(leader) or 'a primary'}"
     if not member.linked:
-        return f"{member.name} has no replication link to {reading.named(leader)}"
+        return f"{member.name} has no replication link to {reading.name_of(leader)}"
     lag_bytes = lag(reading, member)
     return f"{member.name} lags by {lag_bytes} bytes (limit: {behind})" if lag_bytes > behind else ""
 
 
-def read(members: Mapping[str, str], sentinels: Mapping[str, str], cluster: str, access: Access) -> Reading:
+def query_cluster(
+    members: Mapping[str, str], sentinels: Mapping[str, str], cluster: str, access: Access
+) -> ClusterView:
     """Query all members and Sentinels. Both arguments map names to addresses."""
-    return Reading(
-        {name: ask_member(name, address, access) for name, address in members.items()},
-        {name: ask_sentinel(name, address, cluster, access) for name, address in sentinels.items()},
+    return ClusterView(
+        {name: query_member(name, address, access) for name, address in members.items()},
+        {name: query_sentinel(name, address, cluster, access) for name, address in sentinels.items()},
     )
 
 
-def access(params: Mapping[str, Any], timeout: float = 5) -> Access:
+def access_from_params(params: Mapping[str, Any], timeout: float = 5) -> Access:
     """Build the connection settings from module parameters."""
     return Access(params["ca"], params["user"], params["passwords"], timeout)
 
 
-def look(params: Mapping[str, Any]) -> Reading:
+def query_from_params(params: Mapping[str, Any]) -> ClusterView:
     """Query all members and Sentinels listed in the module parameters."""
-    return read(params["members"], params["sentinels"], params["cluster"], access(params, 3))
+    return query_cluster(params["members"], params["sentinels"], params["cluster"], access_from_params(params, 3))
 
 
-def ask_member(name: str, address: str, access: Access) -> Member:
+def query_member(name: str, address: str, access: Access) -> Member:
     """Query one member."""
     try:
         with access.client(address) as client:
-            facts = info(client.call("INFO"))
+            facts = parse_info(client.call("INFO"))
     except Failed as error:
         return Member(name, address, error=str(error))
-    return member(name, address, facts)
+    return parse_member(name, address, facts)
 
 
-def member(name: str, address: str, facts: Mapping[str, str]) -> Member:
+def parse_member(name: str, address: str, facts: Mapping[str, str]) -> Member:
     """Build a member from its INFO fields."""
     role = facts.get("role", "")
     is_replica = role == "slave"
@@ -205,12 +205,12 @@ def member(name: str, address: str, facts: Mapping[str, str]) -> Member:
         if re.fullmatch(r"slave\d+", key):
             fields = dict(part.split("=", 1) for part in value.split(",") if "=" in part)
             if fields.get("state") == "online":
-                attached.append(join(fields["ip"], fields["port"]))
+                attached.append(join_address(fields["ip"], fields["port"]))
     return Member(
         name,
         address,
         role=role,
-        primary=join(facts.get("master_host", ""), facts.get("master_port", "")) if is_replica else "",
+        primary=join_address(facts.get("master_host", ""), facts.get("master_port", "")) if is_replica else "",
         linked=facts.get("master_link_status") == "up",
         offset=int(facts.get("slave_repl_offset" if is_replica else "master_repl_offset", 0)),
         attached=tuple(attached),
@@ -221,7 +221,7 @@ def member(name: str, address: str, facts: Mapping[str, str]) -> Member:
     )
 
 
-def ask_sentinel(name: str, address: str, cluster: str, access: Access) -> Sentinel:
+def query_sentinel(name: str, address: str, cluster: str, access: Access) -> Sentinel:
     """Query one Sentinel about the cluster."""
     commands = [("SENTINEL", word, cluster) for word in ("MASTER", "REPLICAS", "CKQUORUM")]
     try:
@@ -231,15 +231,15 @@ def ask_sentinel(name: str, address: str, cluster: str, access: Access) -> Senti
         return Sentinel(name, address, error=str(error))
     if isinstance(master_reply, Error):
         return Sentinel(name, address, error=master_reply.text)
-    facts = pairs(master_reply)
-    replica_entries = [pairs(entry) for entry in replicas] if isinstance(replicas, list) else []
+    facts = parse_pairs(master_reply)
+    replica_entries = [parse_pairs(entry) for entry in replicas] if isinstance(replicas, list) else []
     return Sentinel(
         name,
         address,
-        primary=join(facts["ip"], facts["port"]),
+        primary=join_address(facts["ip"], facts["port"]),
         epoch=int(facts.get("config-epoch", 0)),
         others=int(facts.get("num-other-sentinels", 0)),
-        replicas=tuple(sorted(join(entry["ip"], entry["port"]) for entry in replica_entries)),
+        replicas=tuple(sorted(join_address(entry["ip"], entry["port"]) for entry in replica_entries)),
         quorum=int(facts.get("quorum", 0)),
         flags=facts.get("flags", ""),
         unusable=quorum_reply.text if isinstance(quorum_reply, Error) else "",

@@ -17,36 +17,36 @@ from pathlib import Path
 
 CONFIGURATION = Path("/etc/redis/holdfast.conf")
 SNAPSHOT = "dump.rdb"
-APPENDED = "appendonlydir"
-LEFT = f"{APPENDED}.left"
+AOF_DIR = "appendonlydir"
+STALE_AOF_DIR = f"{AOF_DIR}.left"
 
 
-def settings(file: Path = CONFIGURATION) -> dict[str, str]:
+def read_settings(file: Path = CONFIGURATION) -> dict[str, str]:
     """Parse a configuration file and its includes. The last value of a directive wins."""
     directives: dict[str, str] = {}
     for line in file.read_text(encoding="utf-8").splitlines():
         key, _, value = line.strip().partition(" ")
         if key == "include":
-            directives.update(settings(Path(value)))
+            directives.update(read_settings(Path(value)))
         elif key and not key.startswith("#"):
             directives[key.lower()] = value.strip().strip("\"'")
     return directives
 
 
-def appends(told: Mapping[str, str]) -> bool:
+def is_aof_enabled(told: Mapping[str, str]) -> bool:
     """Return whether these settings enable the append-only file, in which case the server loads nothing else."""
     return told.get("appendonly", "no").lower() == "yes"
 
 
-def lay(data: Path, told: Mapping[str, str]) -> None:
+def convert_format(data: Path, told: Mapping[str, str]) -> None:
     """Convert a data directory, from its snapshot, to the format that a server with these settings loads.
 
     Raises ValueError if the directory has data that the server would not load.
     """
     name = told.get("appendfilename", "appendonly.aof")
-    snapshot, aof_dir = data / SNAPSHOT, data / APPENDED
+    snapshot, aof_dir = data / SNAPSHOT, data / AOF_DIR
     manifest = aof_dir / f"{name}.manifest"
-    if appends(told) == manifest.exists():
+    if is_aof_enabled(told) == manifest.exists():
         return
     if not snapshot.exists():
         if manifest.exists():
@@ -54,10 +54,10 @@ def lay(data: Path, told: Mapping[str, str]) -> None:
         return  # the first start
     # This AOF has been stale since the setting changed. The server would reuse it, mixing old writes with new data.
     if aof_dir.exists():
-        shutil.rmtree(data / LEFT, ignore_errors=True)
-        aof_dir.rename(data / LEFT)
-    if appends(told):
-        temporary = data / f"{APPENDED}.new"
+        shutil.rmtree(data / STALE_AOF_DIR, ignore_errors=True)
+        aof_dir.rename(data / STALE_AOF_DIR)
+    if is_aof_enabled(told):
+        temporary = data / f"{AOF_DIR}.new"
         shutil.rmtree(temporary, ignore_errors=True)
         temporary.mkdir(mode=0o700)
         os.link(snapshot, temporary / f"{name}.1.base.rdb")
@@ -67,9 +67,9 @@ def lay(data: Path, told: Mapping[str, str]) -> None:
 
 def main() -> int:
     """Prepare the data directory before the server starts."""
-    config = settings()
+    config = read_settings()
     try:
-        lay(Path(config["dir"]), config)
+        convert_format(Path(config["dir"]), config)
     except ValueError as error:
         print(error, file=sys.stderr)
         return 1

@@ -13,59 +13,59 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards_guard
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import pairs, split
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Member, Reading
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_pairs, split_address
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView, Member
 
 #: Milliseconds for which writes are paused during a switchover. They resume automatically if it fails.
-PAUSE = 20000
+PAUSE_MS = 20000
 #: Seconds until every Sentinel has seen a replica's new priority. Sentinels send INFO every 10 s.
-REFRESH = 25
+PRIORITY_TIMEOUT = 25
 
 
 @dataclass(frozen=True)
 class State:
     """The observed cluster state. limit: the maximum replication lag in bytes."""
 
-    reading: Reading
-    limit: int = cluster.BEHIND
+    reading: ClusterView
+    limit: int = cluster.MAX_LAG
 
     def _member(self, name: str) -> Member:
         return self.reading.members.get(name, Member(name, "", error="not a declared member"))
 
-    def _leader(self) -> str:
+    def _primary_address(self) -> str:
         try:
-            return cluster.primary(self.reading)
+            return cluster.live_primary(self.reading)
         except Failed:
             return ""
 
-    def _unfit(self, member: Member) -> str:
-        return cluster.unfit(self.reading, member, self._leader(), self.limit)
+    def _member_problem(self, member: Member) -> str:
+        return cluster.member_problem(self.reading, member, self._primary_address(), self.limit)
 
     def down(self, name: str) -> bool:
         """Return whether the member's server is unreachable."""
         return bool(self._member(name).error)
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the member is the primary."""
         member = self._member(name)
-        return bool(member.address) and member.address == self._leader()
+        return bool(member.address) and member.address == self._primary_address()
 
     def reasons(self, name: str) -> list[str]:
         """Return the reasons why the member cannot be stopped now."""
         if self.down(name) or len(self.reading.members) == 1:
             return []
-        problems = [] if self._leader() else ["no member is the primary"]
+        problems = [] if self._primary_address() else ["no member is the primary"]
         others = [member for _, member in sorted(self.reading.members.items()) if member.name != name]
-        problems += [reason for member in others if (reason := self._unfit(member))]
-        problems += self._sentinels(name)
-        if self.leads(name) and not self.successor(name):
+        problems += [reason for member in others if (reason := self._member_problem(member))]
+        problems += self._sentinel_problems(name)
+        if self.is_leader(name) and not self.successor(name):
             problems.append(f"{name} is the primary, and no replica can be promoted")
         return problems
 
-    def _sentinels(self, name: str) -> list[str]:
+    def _sentinel_problems(self, name: str) -> list[str]:
         """Return the reasons why the other members' Sentinels could not elect a primary."""
         sentinels = self.reading.sentinels
-        reported = cluster.claimed(self.reading)
+        reported = cluster.reported_primary(self.reading)
         problems, remaining = [], 0
         for sentinel in sentinels.values():
             if sentinel.name == name:
@@ -74,7 +74,7 @@ class State:
                 problems.append(f"the Sentinel of {sentinel.name} is down: {sentinel.error}")
             elif sentinel.primary != reported:
                 problems.append(
-                    f"the Sentinel of {sentinel.name} reports {self.reading.named(sentinel.primary)} as the primary"
+                    f"the Sentinel of {sentinel.name} reports {self.reading.name_of(sentinel.primary)} as the primary"
                 )
             elif "failover" in sentinel.flags:
                 problems.append("a failover is in progress")
@@ -94,14 +94,14 @@ class State:
         during a switchover, so all have the same offset. See "Replica selection and priority" in
         https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/.
         """
-        candidates = [member for member in self._eligible(name) if not self._unfit(member)]
+        candidates = [member for member in self._eligible(name) if not self._member_problem(member)]
         return min(candidates, key=lambda member: (member.priority, member.run_id)).name if candidates else ""
 
     def _eligible(self, name: str) -> list[Member]:
         """Return the other members that are eligible for promotion."""
         return [member for _, member in sorted(self.reading.members.items()) if member.name != name and member.priority]
 
-    def trailing(self, name: str) -> list[str]:
+    def lagging_replicas(self, name: str) -> list[str]:
         """Describe the replicas that have not caught up with the member.
 
         The Sentinels can promote any eligible replica, and their information is several seconds old.
@@ -109,15 +109,15 @@ class State:
         return [
             reason or f"{member.name} lags by {lag_bytes} bytes"
             for member in self._eligible(name)
-            if (reason := self._unfit(member)) or (lag_bytes := cluster.lag(self.reading, member))
+            if (reason := self._member_problem(member)) or (lag_bytes := cluster.lag(self.reading, member))
         ]
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
         """Return the reasons why the member has not recovered yet."""
-        leader = self._leader()
+        leader = self._primary_address()
         if not leader:
             return ["no member is the primary"]
-        problems = [reason for reason in [self._unfit(self._member(name))] if reason]
+        problems = [reason for reason in [self._member_problem(self._member(name))] if reason]
         sentinel = self.reading.sentinels.get(name)
         if sentinel and sentinel.error:
             problems.append(f"the Sentinel of {name} is down: {sentinel.error}")
@@ -137,7 +137,7 @@ class Adapter:
         name: str,
         access: Access,
         *,
-        limit: int = cluster.BEHIND,
+        limit: int = cluster.MAX_LAG,
         clock: Clock = REAL,
     ) -> None:
         """Store the connection settings. name: the cluster name."""
@@ -146,22 +146,22 @@ class Adapter:
 
     def load(self) -> State:
         """Query all servers and Sentinels."""
-        return State(cluster.read(self.members, self.sentinels, self.name, self.access), self.limit)
+        return State(cluster.query_cluster(self.members, self.sentinels, self.name, self.access), self.limit)
 
-    def hand_over(self, name: str, successor: str) -> None:  # noqa: ARG002 - the Sentinels choose
+    def switch_over(self, name: str, successor: str) -> None:  # noqa: ARG002 - the Sentinels choose
         """Pause writes until all replicas catch up, request a Sentinel failover, then demote the old primary.
 
         Without the pause, writes acknowledged during the switchover would be lost. The old primary rejects the paused
         writes once it is a replica, and their clients discover the new primary.
         """
         with self.access.client(self.members[name]) as leader:
-            leader.call("CLIENT", "PAUSE", PAUSE, "WRITE")
+            leader.call("CLIENT", "PAUSE", PAUSE_MS, "WRITE")
             try:
-                self._insist(lambda: self._trailing(name), PAUSE / 4000)
-                self._ask()
-                self._insist(lambda: self._leading(name), PAUSE / 1000 * 0.6)
+                self._wait_for(lambda: self._lag_problem(name), PAUSE_MS / 4000)
+                self._request_failover()
+                self._wait_for(lambda: self._failover_problem(name), PAUSE_MS / 1000 * 0.6)
                 # The pause also blocks the Sentinels' connection to this server, so they cannot reconfigure it.
-                leader.call("REPLICAOF", *split(self._claimed()))
+                leader.call("REPLICAOF", *split_address(self._reported_primary()))
             finally:
                 with contextlib.suppress(Failed):
                     leader.pipeline([("CLIENT", "UNPAUSE"), ("CLIENT", "KILL", "TYPE", "normal")])
@@ -176,44 +176,44 @@ class Adapter:
         ]
         if not priority or 1 in other_priorities:
             raise Failed(f"replica-priority prevents the Sentinels from electing {name}")
-        self._prioritize(name, 1)
+        self._set_priority(name, 1)
         try:
-            self._insist(lambda: self._unaware(name), REFRESH)
+            self._wait_for(lambda: self._priority_problem(name), PRIORITY_TIMEOUT)
             yield
         finally:
-            self._prioritize(name, priority)
+            self._set_priority(name, priority)
 
-    def _prioritize(self, name: str, priority: int) -> None:
+    def _set_priority(self, name: str, priority: int) -> None:
         with self.access.client(self.members[name]) as client:
             client.call("CONFIG", "SET", "replica-priority", priority)
             client.call("CONFIG", "REWRITE")  # a promotion also rewrites the file
 
-    def _unaware(self, name: str) -> str:
+    def _priority_problem(self, name: str) -> str:
         for sentinel, address in self.sentinels.items():
             with self.access.client(address) as client:
-                replicas = [pairs(entry) for entry in client.call("SENTINEL", "REPLICAS", self.name)]
-            priorities = {cluster.join(one["ip"], one["port"]): str(one["slave-priority"]) for one in replicas}
+                replicas = [parse_pairs(entry) for entry in client.call("SENTINEL", "REPLICAS", self.name)]
+            priorities = {cluster.join_address(one["ip"], one["port"]): str(one["slave-priority"]) for one in replicas}
             if priorities.get(self.members[name]) != "1":
                 return f"the Sentinel of {sentinel} has not seen the new priority of {name}"
         return ""
 
-    def _insist(self, check: Callable[[], str], seconds: float) -> None:
+    def _wait_for(self, check: Callable[[], str], seconds: float) -> None:
         reason = until(check, seconds, 0.1, self.clock)
         if reason:
             raise Failed(reason)
 
-    def _trailing(self, name: str) -> str:
-        lagging = self.load().trailing(name)
+    def _lag_problem(self, name: str) -> str:
+        lagging = self.load().lagging_replicas(name)
         return f"{name} remains the primary: with writes paused, {' and '.join(lagging)}" if lagging else ""
 
-    def _claimed(self) -> str:
-        return cluster.claimed(cluster.read({}, self.sentinels, self.name, self.access))
+    def _reported_primary(self) -> str:
+        return cluster.reported_primary(cluster.query_cluster({}, self.sentinels, self.name, self.access))
 
-    def _leading(self, name: str) -> str:
-        unchanged = self._claimed() in ("", self.members[name])
+    def _failover_problem(self, name: str) -> str:
+        unchanged = self._reported_primary() in ("", self.members[name])
         return f"the Sentinels did not fail over from {name}; check their journal" if unchanged else ""
 
-    def _ask(self) -> None:
+    def _request_failover(self) -> None:
         """Request a failover from each Sentinel until one accepts. Raises Failed with their errors."""
         errors = []
         for address in self.sentinels.values():
@@ -227,12 +227,12 @@ class Adapter:
         raise Failed(f"no Sentinel started a failover: {'; '.join(errors)}")
 
 
-def made(params: Mapping[str, Any]) -> Adapter:
+def create_adapter(params: Mapping[str, Any]) -> Adapter:
     """Create the Sentinel adapter from the `guard` option."""
     return Adapter(params["members"], params["sentinels"], params["cluster"], _access(params), limit=params["lag"])
 
 
-def made_of_shards(params: Mapping[str, Any]) -> shards_guard.Adapter:
+def create_shards_adapter(params: Mapping[str, Any]) -> shards_guard.Adapter:
     """Create the Redis Cluster adapter from the `guard` option."""
     return shards_guard.Adapter(params["members"], params["zones"], _access(params), limit=params["lag"])
 
@@ -241,4 +241,4 @@ def _access(params: Mapping[str, Any]) -> Access:
     return Access(params["access"]["ca"], params["access"]["user"], [params["access"]["password"]], 3)
 
 
-GUARDS = {"redis": made, "redis_shards": made_of_shards}
+GUARDS = {"redis": create_adapter, "redis_shards": create_shards_adapter}

@@ -11,39 +11,41 @@ from collections.abc import Mapping
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Reading
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView
 
 #: TTL of the probe key, in seconds.
-LIFE = 60
+PROBE_TTL = 60
 #: Milliseconds to wait for the probe key to replicate.
-REPLICATED = 5000
+REPLICATION_TIMEOUT_MS = 5000
 #: The INFO fields that report the status of the last write to disk, and what each one covers.
-WRITTEN = {
+PERSISTENCE_FIELDS = {
     "aof_last_write_status": "its append-only file",
     "aof_last_bgrewrite_status": "its rewritten append-only file",
     "rdb_last_bgsave_status": "a snapshot",
 }
 
 
-def judge(reading: Reading) -> list[str]:
+def find_problems(reading: ClusterView) -> list[str]:
     """Return the cluster's problems as messages that name the affected members."""
     try:
-        leader = cluster.primary(reading)
+        leader = cluster.live_primary(reading)
     except Failed as error:
         return [str(error)]
     problems = [] if leader else ["no member is the primary"]
     for member in reading.members.values():
-        reason = cluster.unfit(reading, member, leader)
+        reason = cluster.member_problem(reading, member, leader)
         if reason:
             problems.append(reason)
         problems += [
             f"{member.name} could not write {label}: {member.facts[key]}"
-            for key, label in WRITTEN.items()
+            for key, label in PERSISTENCE_FIELDS.items()
             if member.facts.get(key, "ok") != "ok"
         ]
     declared = {member.address for member in reading.members.values()}
     for sentinel in reading.sentinels.values():
-        problems += [f"the Sentinel of {sentinel.name} {reason}" for reason in _watching(reading, sentinel, declared)]
+        problems += [
+            f"the Sentinel of {sentinel.name} {reason}" for reason in _sentinel_problems(reading, sentinel, declared)
+        ]
     for member in reading.members.values():
         if member.address == leader:
             undeclared = sorted(set(member.attached) - declared)
@@ -51,15 +53,15 @@ def judge(reading: Reading) -> list[str]:
     return problems
 
 
-def _watching(reading: Reading, sentinel: cluster.Sentinel, declared: set[str]) -> list[str]:
+def _sentinel_problems(reading: ClusterView, sentinel: cluster.Sentinel, declared: set[str]) -> list[str]:
     """Return the problems of one Sentinel."""
     if sentinel.error:
         return [f"is not responding: {sentinel.error}"]
     problems = []
-    reported = cluster.claimed(reading)
+    reported = cluster.reported_primary(reading)
     if sentinel.primary != reported:
         problems.append(
-            f"reports {reading.named(sentinel.primary)} as the primary, but the others report {reading.named(reported)}"
+            f"reports {reading.name_of(sentinel.primary)} as the primary, but the others report {reading.name_of(reported)}"
         )
     if sentinel.flags != "master":
         problems.append(f"reports the primary's flags as {sentinel.flags}")
@@ -83,13 +85,13 @@ def discover(sentinels: Mapping[str, str], name: str, access: Access) -> str:
         try:
             with access.client(address) as client:
                 host, port = client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name)
-                return cluster.join(host, port)
+                return cluster.join_address(host, port)
         except (Failed, TypeError) as error:
             reasons.append(str(error))
     raise Failed(f"no Sentinel reports a primary: {'; '.join(reasons)}")
 
 
-def probe(reading: Reading, name: str, address: str, access: Access) -> list[str]:
+def probe(reading: ClusterView, name: str, address: str, access: Access) -> list[str]:
     """Write a key on the primary, read it from every member, and return the problems.
 
     name: the member that runs the probe, used in the key name.
@@ -98,13 +100,15 @@ def probe(reading: Reading, name: str, address: str, access: Access) -> list[str
     replicas = [member for member in reading.members.values() if member.address != address]
     try:
         with access.client(address) as client:
-            client.call("SET", key, value, "EX", LIFE)
-            acknowledged = client.call("WAIT", len(replicas), REPLICATED)
+            client.call("SET", key, value, "EX", PROBE_TTL)
+            acknowledged = client.call("WAIT", len(replicas), REPLICATION_TIMEOUT_MS)
     except Failed as error:
         return [f"a write through the Sentinels failed: {error}"]
     problems = []
     if acknowledged < len(replicas):
-        problems.append(f"a write reached {acknowledged} of {len(replicas)} replicas in {REPLICATED / 1000:g} s")
+        problems.append(
+            f"a write reached {acknowledged} of {len(replicas)} replicas in {REPLICATION_TIMEOUT_MS / 1000:g} s"
+        )
     for member in reading.members.values():
         try:
             with access.client(member.address) as client:
@@ -113,18 +117,18 @@ def probe(reading: Reading, name: str, address: str, access: Access) -> list[str
             problems.append(f"{member.name}: {error}")
             continue
         if actual != value:
-            problems.append(f"{member.name} is missing the value written to {reading.named(address)}")
+            problems.append(f"{member.name} is missing the value written to {reading.name_of(address)}")
     return problems
 
 
-def strangers(addresses: Mapping[str, str], access: Access) -> list[str]:
+def check_authentication(addresses: Mapping[str, str], access: Access) -> list[str]:
     """Report the servers and Sentinels that accept unauthenticated clients. addresses: by description."""
     problems = []
     for label, address in addresses.items():
         client = access.client(address)
         try:
             with Client(client.server, "", ()) as anonymous:
-                reply = anonymous.unauthenticated("PING")
+                reply = anonymous.call_unauthenticated("PING")
         except Failed:
             continue
         if not isinstance(reply, Error):

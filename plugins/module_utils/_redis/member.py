@@ -26,35 +26,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
     Client,
     Refused,
     Unreachable,
-    info,
-    split,
+    parse_info,
+    split_address,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Reading
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView
 
 MEMBER = "member"  # has data, which determines its role
 JOINABLE = "joinable"  # has no data, and there is a live primary
 UNFORMED = "unformed"  # has no data, and no member responds
 
-_TEXT: dict[str, Any] = {"type": "str", "required": True}
+_STRING: dict[str, Any] = {"type": "str", "required": True}
 _PATH: dict[str, Any] = {"type": "path", "required": True}
-_WORDS: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
+_STRINGS: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
 #: Options of every module that manages a member, documented in the `redis.member` doc fragment.
 OPTIONS: dict[str, Any] = {
     **cluster.OPTIONS,
-    "name": _TEXT,
-    "here": {"type": "dict", "required": True, "options": {"server": _TEXT, "sentinel": _TEXT}},
+    "name": _STRING,
+    "here": {"type": "dict", "required": True, "options": {"server": _STRING, "sentinel": _STRING}},
     "directories": {"type": "dict", "required": True, "options": {"server": _PATH, "sentinel": _PATH}},
     "users": {
         "type": "list",
         "elements": "dict",
         "required": True,
         "options": {
-            "name": _TEXT,
+            "name": _STRING,
             "passwords": {"type": "list", "elements": "str", "required": True, "no_log": True},
-            "commands": _WORDS,
-            "keys": {**_WORDS, "no_log": False},
-            "channels": _WORDS,
-            "discovery": _WORDS,
+            "commands": _STRINGS,
+            "keys": {**_STRINGS, "no_log": False},
+            "channels": _STRINGS,
+            "discovery": _STRINGS,
         },
     },
     "watch": {
@@ -64,29 +64,29 @@ OPTIONS: dict[str, Any] = {
             "quorum": {"type": "int", "required": True},
             "down_after": {"type": "int", "required": True},
             "failover_timeout": {"type": "int", "required": True},
-            "user": _TEXT,
-            "password": {**_TEXT, "no_log": True},
+            "user": _STRING,
+            "password": {**_STRING, "no_log": True},
         },
     },
 }
 
 #: Seconds that a server may take to write all of its data to disk.
-WRITTEN = 1800
+REWRITE_TIMEOUT = 1800
 
 SERVER, SENTINEL, USERS = "server.conf", "sentinel.conf", "users.acl"
 #: Marks a first start that is allowed but has not succeeded yet. A server without data does not start without it.
 FIRST_START = "first-start"
 
 
-def standing(reading: Reading, name: str, *, has_data: bool) -> str:
+def membership_status(reading: ClusterView, name: str, *, has_data: bool) -> str:
     """Return the host's status: MEMBER, JOINABLE or UNFORMED. Raises Failed if it must wait for a primary."""
     if has_data:
         return MEMBER
-    if cluster.primary(reading):
+    if cluster.live_primary(reading):
         return JOINABLE
     reachable = [other.name for other in reading.members.values() if not other.error and other.name != name]
     if reachable:
-        reported = reading.named(cluster.claimed(reading)) or "none"
+        reported = reading.name_of(cluster.reported_primary(reading)) or "none"
         raise Failed(
             f"{name} has no data and cannot join: {', '.join(reachable)} responded, but there is no primary (the "
             f"Sentinels report: {reported}). Wait until a member becomes the primary, then rerun"
@@ -94,29 +94,29 @@ def standing(reading: Reading, name: str, *, has_data: bool) -> str:
     return UNFORMED
 
 
-def shard_standing(*, has_data: bool, answered: bool) -> str:
+def shard_membership_status(*, has_data: bool, answered: bool) -> str:
     """Return the host's status in a Redis Cluster. answered: whether any member responded."""
     return MEMBER if has_data else JOINABLE if answered else UNFORMED
 
 
-def candidate(reading: Reading, watched: str = "") -> str:
+def initial_primary(reading: ClusterView, watched: str = "") -> str:
     """Return the primary of a new or restored cluster: the one that a Sentinel already reports, or the first member.
 
     watched: the primary in this host's Sentinel file, used when no Sentinel is running.
     """
-    reported = cluster.claimed(reading) or watched
+    reported = cluster.reported_primary(reading) or watched
     addresses = [member.address for _, member in sorted(reading.members.items())]
     return reported if reported in addresses else addresses[0]
 
 
-def watched(file: Path, name: str) -> str:
+def monitored_primary(file: Path, name: str) -> str:
     """Return the primary's address from a Sentinel's configuration file, or an empty string."""
     try:
         text = file.read_text(encoding="utf-8")
     except OSError:
         return ""
     match = re.search(rf"^sentinel monitor {re.escape(name)} (\S+) (\d+) ", text, re.MULTILINE)
-    return cluster.join(match[1], match[2]) if match else ""
+    return cluster.join_address(match[1], match[2]) if match else ""
 
 
 def has_data(data: Path) -> bool:
@@ -125,7 +125,7 @@ def has_data(data: Path) -> bool:
 
 
 @dataclass(frozen=True)
-class Watch:
+class Monitor:
     """The monitoring settings of a Sentinel.
 
     name: this member's name. Times are in milliseconds. user, password: its credentials for the servers and the other
@@ -153,7 +153,7 @@ class Watch:
         }
 
     @property
-    def own(self) -> dict[str, str]:
+    def global_settings(self) -> dict[str, str]:
         """The options for SENTINEL CONFIG SET."""
         return {"sentinel-user": self.user, "sentinel-pass": self.password}
 
@@ -163,32 +163,32 @@ class Watch:
         return hashlib.sha1(f"{self.cluster} {self.name}".encode()).hexdigest()  # noqa: S324 - not used for security
 
 
-def watch(given: Mapping[str, Any]) -> Watch:
+def monitor_from_params(given: Mapping[str, Any]) -> Monitor:
     """Build this host's Sentinel settings from module parameters."""
-    return Watch(given["cluster"], given["name"], **given["watch"])
+    return Monitor(given["cluster"], given["name"], **given["watch"])
 
 
 def server_file(primary: str, own: str) -> str:
     """Render a server's initial configuration. primary, own: the addresses of the primary and of this member."""
     text = "# Redis writes this file itself. What a run of the site decides is in /etc/redis, and is read after it.\n"
-    host, port = split(primary)
+    host, port = split_address(primary)
     return text if primary == own else f"{text}replicaof {host} {port}\n"
 
 
-def sentinel_file(watch: Watch, primary: str) -> str:
+def sentinel_file(watch: Monitor, primary: str) -> str:
     """Render a Sentinel's initial configuration."""
-    host, port = split(primary)
+    host, port = split_address(primary)
     lines = [
         "# The Sentinel writes this file itself. What a run of the site decides is set through its interface.",
         f"sentinel myid {watch.identity}",
         f"sentinel monitor {watch.cluster} {host} {port} {watch.quorum}",
         *(f"sentinel {key} {watch.cluster} {value}" for key, value in watch.settings.items() if key != "quorum"),
-        *(f"sentinel {key} {value}" for key, value in watch.own.items()),
+        *(f"sentinel {key} {value}" for key, value in watch.global_settings.items()),
     ]
     return "\n".join(lines) + "\n"
 
 
-def kept(text: str, watch: Watch) -> dict[str, str]:
+def read_sentinel_credentials(text: str, watch: Monitor) -> dict[str, str]:
     """Read the users and passwords from a Sentinel's configuration file, because it does not report them."""
     options: dict[str, str] = {}
     for line in text.splitlines():
@@ -200,7 +200,7 @@ def kept(text: str, watch: Watch) -> dict[str, str]:
     return {key: options.get(key, "") for key in ("auth-user", "auth-pass", "sentinel-user", "sentinel-pass")}
 
 
-def answers(access: Access, address: str, *, runs: bool) -> str:
+def login_state(access: Access, address: str, *, runs: bool) -> str:
     """Return `down` if the local server or Sentinel is stopped, `no` if it rejects every password, otherwise `yes`.
 
     A running process that does not respond is busy, and its files must not be overwritten.
@@ -217,20 +217,20 @@ def answers(access: Access, address: str, *, runs: bool) -> str:
     return "yes"
 
 
-def keep(access: Access, address: str, told: Mapping[str, str]) -> bool:
+def switch_persistence(access: Access, address: str, told: Mapping[str, str]) -> bool:
     """Make a running server persist its data in the format that its next start loads, before any restart.
 
     told: the settings of that start. Returns whether the format changed. Raises Failed.
     """
     try:
         with access.client(address) as client:
-            return _keep(client, appends=data.appends(told))
+            return _switch_persistence(client, appends=data.is_aof_enabled(told))
     except Unreachable:
         return False  # the server is too busy to respond; the next start converts its last snapshot
 
 
-def _keep(client: Client, *, appends: bool) -> bool:
-    facts = info(client.call("INFO", "persistence"))
+def _switch_persistence(client: Client, *, appends: bool) -> bool:
+    facts = parse_info(client.call("INFO", "persistence"))
     changes = (facts["aof_enabled"] == "1") != appends
     if changes and appends:
         client.call("CONFIG", "SET", "appendonly", "yes")
@@ -238,23 +238,23 @@ def _keep(client: Client, *, appends: bool) -> bool:
         client.pipeline([("BGSAVE", "SCHEDULE")])  # rejected if a snapshot is already in progress, which is fine
 
     def rewrite_problem() -> str:
-        current = info(client.call("INFO", "persistence"))
+        current = parse_info(client.call("INFO", "persistence"))
         if current.get("aof_rewrites_consecutive_failures") not in (
             "0",
             facts.get("aof_rewrites_consecutive_failures"),
         ):
             raise Failed(f"redis {client.server} could not write its append-only file; check its journal")
         busy = current["aof_rewrite_in_progress"] != "0" or current["aof_rewrite_scheduled"] != "0"
-        return f"redis {client.server} has not written its append-only file after {WRITTEN} s" if busy else ""
+        return f"redis {client.server} has not written its append-only file after {REWRITE_TIMEOUT} s" if busy else ""
 
     initial_rewrite = changes or facts.get("aof_base_size") == "0"  # or an earlier run was interrupted while waiting
-    reason = until(rewrite_problem, WRITTEN) if appends and initial_rewrite else ""
+    reason = until(rewrite_problem, REWRITE_TIMEOUT) if appends and initial_rewrite else ""
     if reason:
         raise Failed(reason)
     return changes
 
 
-def put(path: Path, text: str, owner: str) -> None:
+def write_private_file(path: Path, text: str, owner: str) -> None:
     """Atomically write a file that only its owner can read. Raises Failed."""
     try:
         make_directory(path.parent, owner)
@@ -264,12 +264,12 @@ def put(path: Path, text: str, owner: str) -> None:
         raise Failed(f"{path}: cannot be written: {error}") from error
 
 
-def seeds(
+def initial_files(
     where: str,
-    reading: Reading,
+    reading: ClusterView,
     *,
     own: str,
-    watch: Watch,
+    watch: Monitor,
     server: Path,
     sentinel: Path,
     texts: Mapping[str, str],
@@ -285,7 +285,7 @@ def seeds(
     files: dict[Path, str] = {}
     if where == UNFORMED and not primary:
         return files
-    leader = primary or cluster.primary(reading)
+    leader = primary or cluster.live_primary(reading)
     if where != MEMBER or not (server / SERVER).exists():
         files[server / SERVER] = server_file(leader or own, own)
         files[server / FIRST_START] = ""
@@ -294,7 +294,7 @@ def seeds(
     # After a bootstrap or restore, the primary that the Sentinel monitored before is obsolete.
     reinitialize = where == UNFORMED and states["sentinel"] == "down"
     file = sentinel / SENTINEL
-    if not file.exists() or (reinitialize and watched(file, watch.cluster) != leader):
+    if not file.exists() or (reinitialize and monitored_primary(file, watch.cluster) != leader):
         if not leader:
             raise Failed(
                 f"{watch.name}: its Sentinel configuration is missing, and there is no primary to monitor; rerun"
@@ -307,7 +307,9 @@ def seeds(
     return files
 
 
-def shard_seeds(status: str, server: Path, *, own: str, text: str, state: str, primary: str = "") -> dict[Path, str]:
+def initial_shard_files(
+    status: str, server: Path, *, own: str, text: str, state: str, primary: str = ""
+) -> dict[Path, str]:
     """Return the files to write for a Redis Cluster node, which starts standalone and is assigned to a shard later.
 
     text: the ACL file. state: the result of `login_state`. primary: empty until the cluster can be bootstrapped.
@@ -323,12 +325,12 @@ def shard_seeds(status: str, server: Path, *, own: str, text: str, state: str, p
     return files
 
 
-def write(files: Mapping[Path, str], owner: str) -> None:
+def write_files(files: Mapping[Path, str], owner: str) -> None:
     """Write the files. The server's configuration is last, because it cannot start without it. Raises Failed."""
     for path, text in sorted(files.items(), key=lambda item: item[0].name == SERVER):
-        put(path, text, owner)
+        write_private_file(path, text, owner)
 
 
-def names(files: Sequence[Path]) -> list[str]:
+def sorted_paths(files: Sequence[Path]) -> list[str]:
     """Return the paths as sorted strings."""
     return sorted(str(path) for path in files)

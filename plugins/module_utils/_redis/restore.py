@@ -23,13 +23,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data, shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import info, split
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, Reading
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.snapshot import gap
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_info, split_address
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.snapshot import coverage_problem
 
 NODES = "nodes.conf"
 #: Seconds for a Sentinel to rediscover the cluster. It finds other Sentinels every 2 s, and replicas every 10 s.
-FOUND = 60
+DISCOVERY_TIMEOUT = 60
 
 
 @dataclass(frozen=True)
@@ -40,18 +40,18 @@ class Plan:
     token: str
 
     @property
-    def prepared(self) -> Path:
+    def staging_dir(self) -> Path:
         """The staging directory that holds the restored data until the swap."""
         return self.data.with_name(f"{self.data.name}.restored")
 
     @property
-    def aside(self) -> Path:
+    def previous_dir(self) -> Path:
         """The directory that keeps the previous data."""
         return self.data.with_name(f"{self.data.name}.before-{self.token}")
 
 
 @dataclass(frozen=True)
-class Place:
+class NodeRole:
     """A node's role in a restored Redis Cluster.
 
     Every node has a node ID, a shard ID and the shard's epoch. A primary has slots and the backup file with their
@@ -66,7 +66,9 @@ class Place:
     primary: str = ""
 
 
-def layout(figures: Mapping[str, Any], zones: Mapping[str, str], replicas: int, token: str) -> dict[str, Place]:
+def assign_roles(
+    figures: Mapping[str, Any], zones: Mapping[str, str], replicas: int, token: str
+) -> dict[str, NodeRole]:
     """Assign a role to each member from the backup's manifest, independently of the previous cluster.
 
     zones: the zone of each member. token: identifies this restore. Raises Failed if the backup cannot be restored on
@@ -77,7 +79,7 @@ def layout(figures: Mapping[str, Any], zones: Mapping[str, str], replicas: int, 
         raise Failed(
             "this backup is from the sentinel topology, but redis_topology is cluster; choose a Redis Cluster backup"
         )
-    problem = gap([pair for shard in backup_shards for pair in shard["slots"]])
+    problem = coverage_problem([pair for shard in backup_shards for pair in shard["slots"]])
     if problem:
         raise Failed(f"this backup is incomplete: {problem}")
     required = len(backup_shards) * (1 + replicas)
@@ -91,19 +93,19 @@ def layout(figures: Mapping[str, Any], zones: Mapping[str, str], replicas: int, 
         """Generate a unique 160-bit ID in the format that Redis uses."""
         return hashlib.sha1(f"{token} {what}".encode()).hexdigest()  # noqa: S324 - not used for security
 
-    primaries = shards.founders(zones, replicas, len(backup_shards))
+    primaries = shards.initial_primaries(zones, replicas, len(backup_shards))
     roles = {}
     for epoch, (name, shard) in enumerate(zip(primaries, backup_shards), 1):
         slots = tuple((pair[0], pair[1]) for pair in shard["slots"])
-        roles[name] = Place(generate_id(name), generate_id(f"shard {epoch}"), epoch, slots, str(shard["file"]))
+        roles[name] = NodeRole(generate_id(name), generate_id(f"shard {epoch}"), epoch, slots, str(shard["file"]))
     unassigned = {name: zone for name, zone in zones.items() if name not in roles}
-    pairs = shards.matched(unassigned, {name: zones[name] for name in primaries}, dict.fromkeys(primaries, 0))
+    pairs = shards.match_replicas(unassigned, {name: zones[name] for name in primaries}, dict.fromkeys(primaries, 0))
     for name, primary in pairs.items():
-        roles[name] = Place(generate_id(name), roles[primary].shard, roles[primary].epoch, primary=primary)
+        roles[name] = NodeRole(generate_id(name), roles[primary].shard, roles[primary].epoch, primary=primary)
     return roles
 
 
-def knows_shards(output: str) -> bool:
+def supports_shard_ids(output: str) -> bool:
     """Return whether this Redis stores shard IDs in nodes.conf (7.2 and later), from `redis-server --version`.
 
     These versions treat a file without shard IDs as an older format, and a primary then omits itself from its shard.
@@ -113,7 +115,7 @@ def knows_shards(output: str) -> bool:
 
 
 def nodes_file(
-    places: Mapping[str, Place], own: str, addresses: Mapping[str, str], bus: int, *, with_shards: bool = True
+    places: Mapping[str, NodeRole], own: str, addresses: Mapping[str, str], bus: int, *, with_shards: bool = True
 ) -> str:
     """Render a member's initial nodes.conf, which Redis then maintains (redis/src/cluster_legacy.c, clusterLoadConfig).
 
@@ -121,7 +123,7 @@ def nodes_file(
     """
     lines = []
     for name, role in sorted(places.items()):
-        host, port = split(addresses[name])
+        host, port = split_address(addresses[name])
         flags = ("myself," if name == own else "") + ("slave" if role.primary else "master")
         primary = places[role.primary].id if role.primary else "-"
         shard_field = f",,shard-id={role.shard}" if with_shards else ""
@@ -132,7 +134,7 @@ def nodes_file(
     return "\n".join([*lines, f"vars currentEpoch {epoch} lastVoteEpoch 0"]) + "\n"
 
 
-def immovable(plan: Plan) -> list[str]:
+def move_problems(plan: Plan) -> list[str]:
     """Return the reasons why the previous data cannot be moved aside."""
     if plan.data.is_mount():
         return [f"{plan.data} is a mount point and cannot be renamed; mount that disk at {plan.data.parent}"]
@@ -145,21 +147,21 @@ def prepare(plan: Plan, snapshot: Path | None, owner: str, told: Mapping[str, st
     snapshot: only for a primary. told: the server's settings. nodes: the nodes.conf of a Redis Cluster node. `member`
     adds the remaining files: the current users and the replication source. Raises Failed without changing anything.
     """
-    with as_owner(plan.prepared.parent):
-        shutil.rmtree(plan.prepared, ignore_errors=True)
-    make_directory(plan.prepared, owner)
-    with snapshot.open("rb") if snapshot else nullcontext() as source, as_owner(plan.prepared):
+    with as_owner(plan.staging_dir.parent):
+        shutil.rmtree(plan.staging_dir, ignore_errors=True)
+    make_directory(plan.staging_dir, owner)
+    with snapshot.open("rb") if snapshot else nullcontext() as source, as_owner(plan.staging_dir):
         if nodes:
-            (plan.prepared / NODES).write_text(nodes, encoding="utf-8")
+            (plan.staging_dir / NODES).write_text(nodes, encoding="utf-8")
         if source:
-            with (plan.prepared / data.SNAPSHOT).open("wb") as target:
+            with (plan.staging_dir / data.SNAPSHOT).open("wb") as target:
                 shutil.copyfileobj(source, target)
-            data.lay(plan.prepared, told)
+            data.convert_format(plan.staging_dir, told)
 
 
-def lacking(output: str, keys: int) -> str:
+def key_count_problem(output: str, keys: int) -> str:
     """Check in the INFO output that the server loaded this many keys. Returns the mismatch, or an empty string."""
-    facts = info(output)
+    facts = parse_info(output)
     loaded = int(facts["rdb_last_load_keys_loaded"]) + int(facts["rdb_last_load_keys_expired"])
     return "" if loaded == keys else f"it loaded {loaded} keys, but the backup has {keys}"
 
@@ -167,22 +169,24 @@ def lacking(output: str, keys: int) -> str:
 def swap(plan: Plan) -> None:
     """Move the previous data aside and the staged data into place. The member must be stopped. Safe to rerun."""
     with as_owner(plan.data.parent):
-        if not plan.prepared.exists():
+        if not plan.staging_dir.exists():
             return
-        if plan.data.exists() and plan.aside.exists():
+        if plan.data.exists() and plan.previous_dir.exists():
             shutil.rmtree(plan.data)  # recreated after the previous data was moved aside
         if plan.data.exists():
-            plan.data.rename(plan.aside)
-        plan.prepared.rename(plan.data)
+            plan.data.rename(plan.previous_dir)
+        plan.staging_dir.rename(plan.data)
 
 
-def check_leave(reading: Reading, name: str) -> None:
+def check_removable(reading: ClusterView, name: str) -> None:
     """Raise Failed if a member cannot be removed yet: it is still the primary, or another member is unhealthy."""
-    leader = cluster.primary(reading)
-    if not leader or reading.named(leader) == name:
+    leader = cluster.live_primary(reading)
+    if not leader or reading.name_of(leader) == name:
         raise Failed(f"{name} is still the primary; wait until the Sentinels have promoted another member, then rerun")
     unhealthy = [
-        other.name for other in reading.members.values() if other.name != name and cluster.unfit(reading, other, leader)
+        other.name
+        for other in reading.members.values()
+        if other.name != name and cluster.member_problem(reading, other, leader)
     ]
     unhealthy += [
         f"the Sentinel of {peer.name}" for peer in reading.sentinels.values() if peer.name != name and peer.error
@@ -193,18 +197,18 @@ def check_leave(reading: Reading, name: str) -> None:
         )
 
 
-def remembered(reading: Reading, name: str, address: str) -> list[str]:
+def stale_sentinels(reading: ClusterView, name: str, address: str) -> list[str]:
     """Return the Sentinels that still list the member as a replica, or count more Sentinels than remain."""
     remaining = [peer for peer in reading.sentinels.values() if peer.name != name]
     return sorted(peer.name for peer in remaining if address in peer.replicas or peer.others > len(remaining) - 1)
 
 
-def forget(reading: Reading, name: str, address: str, cluster_name: str, access: Access) -> list[str]:
+def reset_sentinels(reading: ClusterView, name: str, address: str, cluster_name: str, access: Access) -> list[str]:
     """Reset each Sentinel that still lists the member, one at a time, and return their names.
 
     A Sentinel cannot vote until it has rediscovered the cluster, so the next reset waits for that. Raises Failed.
     """
-    stale = remembered(reading, name, address)
+    stale = stale_sentinels(reading, name, address)
     remaining: Mapping[str, str] = {peer.name: peer.address for peer in reading.sentinels.values() if peer.name != name}
     servers = {peer.name: peer.address for peer in reading.members.values() if peer.name != name}
     for sentinel in stale:
@@ -212,7 +216,7 @@ def forget(reading: Reading, name: str, address: str, cluster_name: str, access:
             client.call("SENTINEL", "RESET", cluster_name)
 
         def discovery_problem(sentinel: str = sentinel) -> str:
-            view = cluster.ask_sentinel(sentinel, remaining[sentinel], cluster_name, access)
+            view = cluster.query_sentinel(sentinel, remaining[sentinel], cluster_name, access)
             discovered = set(view.replicas) | {view.primary}
             missing = sorted(set(servers.values()) - discovered)
             if view.error or missing or view.others != len(remaining) - 1:
@@ -223,7 +227,9 @@ def forget(reading: Reading, name: str, address: str, cluster_name: str, access:
                 )
             return ""
 
-        reason = until(discovery_problem, FOUND, 1)
+        reason = until(discovery_problem, DISCOVERY_TIMEOUT, 1)
         if reason:
-            raise Failed(f"the Sentinel of {sentinel} has not rediscovered the other members after {FOUND} s: {reason}")
+            raise Failed(
+                f"the Sentinel of {sentinel} has not rediscovered the other members after {DISCOVERY_TIMEOUT} s: {reason}"
+            )
     return stale

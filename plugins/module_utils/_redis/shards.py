@@ -17,12 +17,18 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error, Word, info, split
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
+    Argument,
+    Client,
+    Error,
+    parse_info,
+    split_address,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 
 SLOTS = 16384
 #: With fewer primaries, losing one also loses the majority (cluster specification, Failure detection).
-PRIMARIES = 3
+MIN_PRIMARIES = 3
 
 Ranges = tuple[tuple[int, int], ...]
 
@@ -39,7 +45,7 @@ class Peer:
     bus: int = 0
 
     @property
-    def lost(self) -> bool:
+    def is_lost(self) -> bool:
         """Whether this node ID is no longer reachable at its address."""
         return bool(self.flags & {"fail", "noaddr"}) and "handshake" not in self.flags
 
@@ -76,28 +82,28 @@ class Node:
 
 
 @dataclass(frozen=True)
-class Reading:
+class ClusterView:
     """The observed state of all declared members, by name."""
 
     nodes: Mapping[str, Node]
 
     @property
-    def living(self) -> list[Node]:
+    def reachable(self) -> list[Node]:
         """The reachable nodes, sorted by name."""
         return [node for _, node in sorted(self.nodes.items()) if not node.error]
 
     @property
-    def leading(self) -> list[Node]:
+    def primaries(self) -> list[Node]:
         """The reachable primaries."""
-        return [node for node in self.living if node.slots]
+        return [node for node in self.reachable if node.slots]
 
-    def named(self, id: str) -> str:  # noqa: A002 - the Redis term
+    def name_of(self, id: str) -> str:  # noqa: A002 - the Redis term
         """Return the name of the member with this ID, or the shortened ID if no member has it."""
-        return next((node.name for node in self.living if node.id == id), id[:8])
+        return next((node.name for node in self.reachable if node.id == id), id[:8])
 
-    def following(self, node: Node) -> list[Node]:
+    def replicas_of(self, node: Node) -> list[Node]:
         """Return the replicas of a primary."""
-        return [other for other in self.living if other.primary == node.id]
+        return [other for other in self.reachable if other.primary == node.id]
 
 
 @dataclass(frozen=True)
@@ -105,11 +111,11 @@ class Step:
     """A command for one member, with its description."""
 
     node: str
-    command: Sequence[Word]
+    command: Sequence[Argument]
     text: str
 
 
-def ranges(words: Sequence[str]) -> Ranges:
+def parse_slots(words: Sequence[str]) -> Ranges:
     """Parse the slots at the end of a CLUSTER NODES line, skipping slots in migration (`[1-<-id]`)."""
     slots = []
     for word in words:
@@ -119,7 +125,7 @@ def ranges(words: Sequence[str]) -> Ranges:
     return tuple(slots)
 
 
-def peers(text: str) -> dict[str, Peer]:
+def parse_peers(text: str) -> dict[str, Peer]:
     """Parse the output of CLUSTER NODES into peers by ID."""
     by_id = {}
     for line in text.splitlines():
@@ -128,27 +134,27 @@ def peers(text: str) -> dict[str, Peer]:
             flags = frozenset(words[2].split(","))
             primary = "" if words[3] == "-" else words[3]
             address, _, bus = words[1].split(",")[0].partition("@")
-            by_id[words[0]] = Peer(words[0], address, flags, primary, ranges(words[8:]), int(bus or 0))
+            by_id[words[0]] = Peer(words[0], address, flags, primary, parse_slots(words[8:]), int(bus or 0))
     return by_id
 
 
-def count(slots: Ranges) -> int:
+def count_slots(slots: Ranges) -> int:
     """Count the slots in the ranges."""
     return sum(last - first + 1 for first, last in slots)
 
 
-def uncovered(reading: Reading) -> Ranges:
+def unassigned_slots(reading: ClusterView) -> Ranges:
     """Return the slots that are assigned neither to a reachable node nor to a known unreachable one."""
     assigned = bytearray(SLOTS)
-    ids = {node.id for node in reading.living}
-    claims = [node.slots for node in reading.living]
-    claims += [peer.slots for node in reading.living for peer in node.view.values() if peer.id not in ids]
+    ids = {node.id for node in reading.reachable}
+    claims = [node.slots for node in reading.reachable]
+    claims += [peer.slots for node in reading.reachable for peer in node.view.values() if peer.id not in ids]
     for first, last in (pair for slots in claims for pair in slots):
         assigned[first : last + 1] = b"\1" * (last - first + 1)
-    return joined(slot for slot in range(SLOTS) if not assigned[slot])
+    return merge_slots(slot for slot in range(SLOTS) if not assigned[slot])
 
 
-def joined(slots: Iterable[int]) -> Ranges:
+def merge_slots(slots: Iterable[int]) -> Ranges:
     """Merge sorted slot numbers into ranges."""
     merged: list[tuple[int, int]] = []
     for slot in slots:
@@ -156,28 +162,28 @@ def joined(slots: Iterable[int]) -> Ranges:
     return tuple(merged)
 
 
-def told(slots: Ranges) -> str:
+def format_slots(slots: Ranges) -> str:
     """Format slot ranges for messages."""
     return ", ".join(f"{first}-{last}" if last > first else str(first) for first, last in slots)
 
 
-def divided(slots: Ranges, parts: int) -> list[Ranges]:
+def split_slots(slots: Ranges, parts: int) -> list[Ranges]:
     """Split slots, in order, into parts of equal size."""
     all_slots = [slot for first, last in slots for slot in range(first, last + 1)]
     bounds = [len(all_slots) * part // parts for part in range(parts + 1)]
-    return [joined(all_slots[begin:end]) for begin, end in zip(bounds, bounds[1:])]
+    return [merge_slots(all_slots[begin:end]) for begin, end in zip(bounds, bounds[1:])]
 
 
-def founders(zones: Mapping[str, str], replicas: int, number: int = 0) -> list[str]:
+def initial_primaries(zones: Mapping[str, str], replicas: int, number: int = 0) -> list[str]:
     """Choose the initial primaries round-robin across zones: `number` of them, or as many as can have replicas.
 
     zones: the zone of each declared member. Raises Failed if losing one zone would stop the cluster.
     """
     shards = len(zones) // (1 + replicas)
-    required = PRIMARIES * (1 + replicas)
-    if replicas < 1 or shards < PRIMARIES:
+    required = MIN_PRIMARIES * (1 + replicas)
+    if replicas < 1 or shards < MIN_PRIMARIES:
         raise Failed(
-            f"redis_topology: cluster requires at least {required} members ({PRIMARIES} primaries with "
+            f"redis_topology: cluster requires at least {required} members ({MIN_PRIMARIES} primaries with "
             f"{max(replicas, 1)} replica each, or losing a host loses its slots), but there are {len(zones)}. With "
             "fewer members, use redis_topology: sentinel"
         )
@@ -195,62 +201,63 @@ def founders(zones: Mapping[str, str], replicas: int, number: int = 0) -> list[s
     return primaries
 
 
-def origin(reading: Reading) -> Node | None:
+def seed_node(reading: ClusterView) -> Node | None:
     """Return the target for CLUSTER MEET: the node with the most complete view, or None if no node is reachable."""
     coverage = {
-        node.name: (sum(count(peer.slots) for peer in node.view.values()), len(node.view)) for node in reading.living
+        node.name: (sum(count_slots(peer.slots) for peer in node.view.values()), len(node.view))
+        for node in reading.reachable
     }
-    return max(reading.living, key=lambda node: coverage[node.name], default=None)
+    return max(reading.reachable, key=lambda node: coverage[node.name], default=None)
 
 
-def meetings(reading: Reading) -> list[Step]:
+def plan_meets(reading: ClusterView) -> list[Step]:
     """Plan CLUSTER MEET for nodes that have not joined yet. Raises Failed if one belongs to a different cluster."""
-    seed, planned = origin(reading), []
-    for node in reading.living:
+    seed, planned = seed_node(reading), []
+    for node in reading.reachable:
         if seed is None or not seed.id or node is seed or (node.id in seed.view and seed.id in node.view):
             continue
         if node.slots and any(peer.slots for peer in seed.view.values()):
             raise Failed(
-                f"{node.name} serves slots {told(node.slots)} in a different cluster than {seed.name} and cannot be "
+                f"{node.name} serves slots {format_slots(node.slots)} in a different cluster than {seed.name} and cannot be "
                 "in both. Empty the data directory of the wrong one, then rerun"
             )
         # Without the last argument, the node would use the server port plus 10000 as the bus port.
-        command: list[Word] = ["CLUSTER", "MEET", *split(seed.address), seed.view[seed.id].bus]
+        command: list[Argument] = ["CLUSTER", "MEET", *split_address(seed.address), seed.view[seed.id].bus]
         planned.append(Step(node.name, command, f"{node.name} joins the cluster"))
     return planned
 
 
-def partings(reading: Reading) -> list[Step]:
+def plan_stale_id_cleanup(reading: ClusterView) -> list[Step]:
     """Plan CLUSTER FORGET for the old IDs of members that lost their data, once other nodes own their slots."""
-    own = {node.address: node.id for node in reading.living}
+    own = {node.address: node.id for node in reading.reachable}
     planned = []
-    for node in reading.living:
+    for node in reading.reachable:
         for peer in node.view.values():
             former = peer.id != own.get(peer.address, peer.id) or "noaddr" in peer.flags
-            if peer.lost and former and not peer.slots and peer.id != node.primary:
-                planned.append(_forget(node, peer))
+            if peer.is_lost and former and not peer.slots and peer.id != node.primary:
+                planned.append(_forget_step(node, peer))
     return planned
 
 
-def _forget(node: Node, peer: Peer) -> Step:
+def _forget_step(node: Node, peer: Peer) -> Step:
     return Step(node.name, ("CLUSTER", "FORGET", peer.id), f"{node.name} forgets {peer.id[:8]}")
 
 
-def absent(reading: Reading) -> dict[str, Ranges]:
+def unreachable_slots(reading: ClusterView) -> dict[str, Ranges]:
     """Return the slots of unreachable primaries, by the address that the other nodes list."""
-    ids = {node.id for node in reading.living}
-    claims = (peer for node in reading.living for peer in node.view.values())
-    held = {slots for node in reading.leading for slots in node.slots}
+    ids = {node.id for node in reading.reachable}
+    claims = (peer for node in reading.reachable for peer in node.view.values())
+    held = {slots for node in reading.primaries for slots in node.slots}
     by_address = {
         peer.address: tuple(pair for pair in peer.slots if pair not in held) for peer in claims if peer.id not in ids
     }
     return {address: slots for address, slots in by_address.items() if slots}
 
 
-def rescues(reading: Reading) -> list[Step]:
+def plan_forced_failovers(reading: ClusterView) -> list[Step]:
     """Force a failover where a primary returned with a new ID: it is never marked as failed, so none would start."""
     candidates: dict[str, Node] = {}
-    for node in reading.living:
+    for node in reading.reachable:
         leader = node.view.get(node.primary)
         if leader and leader.slots and "noaddr" in leader.flags:
             candidates[leader.id] = max(node, candidates.get(leader.id, node), key=lambda candidate: candidate.offset)
@@ -260,45 +267,45 @@ def rescues(reading: Reading) -> list[Step]:
     ]
 
 
-def shares(reading: Reading, replicas: int) -> list[Step]:
+def plan_slot_assignment(reading: ClusterView, replicas: int) -> list[Step]:
     """Plan the assignment of unassigned slots during bootstrap. Raises Failed if slots were lost."""
-    unassigned = uncovered(reading)
+    unassigned = unassigned_slots(reading)
     if not unassigned:
         return []
     zones = {name: node.zone for name, node in reading.nodes.items()}
-    unreachable = sorted(set(zones) - {node.name for node in reading.living})
-    with_data = sorted(node.name for node in reading.living if node.keys)
+    unreachable = sorted(set(zones) - {node.name for node in reading.reachable})
+    with_data = sorted(node.name for node in reading.reachable if node.keys)
     if unreachable or with_data:
         reason = f"{', '.join(unreachable)} is not responding" if unreachable else f"{', '.join(with_data)} has data"
         raise Failed(
-            f"slots {told(unassigned)} are unassigned and will not be reassigned while {reason}: bootstrapping a "
+            f"slots {format_slots(unassigned)} are unassigned and will not be reassigned while {reason}: bootstrapping a "
             "cluster requires all members to be reachable and empty"
         )
-    names = founders(zones, replicas) if not reading.leading else [node.name for node in reading.leading]
-    if reading.leading and len(names) < len(zones) // (1 + replicas):  # an interrupted bootstrap
-        names = [name for name in founders(zones, replicas) if not reading.nodes[name].slots] or names
+    names = initial_primaries(zones, replicas) if not reading.primaries else [node.name for node in reading.primaries]
+    if reading.primaries and len(names) < len(zones) // (1 + replicas):  # an interrupted bootstrap
+        names = [name for name in initial_primaries(zones, replicas) if not reading.nodes[name].slots] or names
     planned = []
-    for name, share in zip(names, divided(unassigned, len(names))):
-        command: list[Word] = ["CLUSTER", "ADDSLOTSRANGE", *(number for pair in share for number in pair)]
-        planned.append(Step(name, command, f"{name} is assigned slots {told(share)}"))
+    for name, share in zip(names, split_slots(unassigned, len(names))):
+        command: list[Argument] = ["CLUSTER", "ADDSLOTSRANGE", *(number for pair in share for number in pair)]
+        planned.append(Step(name, command, f"{name} is assigned slots {format_slots(share)}"))
     return planned
 
 
-def followings(reading: Reading) -> list[Step]:
+def plan_replication(reading: ClusterView) -> list[Step]:
     """Plan CLUSTER REPLICATE for nodes without a shard, preferring the neediest primary in another zone."""
-    primaries = {node.id: node for node in reading.leading}
+    primaries = {node.id: node for node in reading.primaries}
     unreachable = {
-        peer.id for node in reading.living for peer in node.view.values() if peer.slots and peer.id not in primaries
+        peer.id for node in reading.reachable for peer in node.view.values() if peer.slots and peer.id not in primaries
     }
     unassigned = [
         node
-        for node in reading.living
+        for node in reading.reachable
         if not node.slots and node.primary not in primaries and node.primary not in unreachable
     ]
-    pairs = matched(
+    pairs = match_replicas(
         {node.name: node.zone for node in unassigned},
         {node.name: node.zone for node in primaries.values()},
-        {node.name: len(reading.following(node)) for node in primaries.values()},
+        {node.name: len(reading.replicas_of(node)) for node in primaries.values()},
     )
     return [
         Step(
@@ -310,7 +317,9 @@ def followings(reading: Reading) -> list[Step]:
     ]
 
 
-def matched(free: Mapping[str, str], primaries: Mapping[str, str], replica_counts: Mapping[str, int]) -> dict[str, str]:
+def match_replicas(
+    free: Mapping[str, str], primaries: Mapping[str, str], replica_counts: Mapping[str, int]
+) -> dict[str, str]:
     """Choose a primary for each unassigned node.
 
     First give as many primaries as possible a replica in another zone, then prefer those with the fewest replicas.
@@ -342,22 +351,22 @@ def matched(free: Mapping[str, str], primaries: Mapping[str, str], replica_count
     return assignments
 
 
-def crowd(reading: Reading) -> str:
+def overloaded_zone(reading: ClusterView) -> str:
     """Return the zone whose loss would leave no majority of the primaries, or an empty string."""
-    number = Counter(node.zone for node in reading.leading)
-    return next((zone for zone, total in sorted(number.items()) if 2 * total >= len(reading.leading)), "")
+    number = Counter(node.zone for node in reading.primaries)
+    return next((zone for zone, total in sorted(number.items()) if 2 * total >= len(reading.primaries)), "")
 
 
-def moves(reading: Reading) -> list[Step]:
+def plan_rebalance(reading: ClusterView) -> list[Step]:
     """Plan one switchover out of a zone that has too many primaries, but only while the cluster is healthy."""
-    zone, number = crowd(reading), Counter(node.zone for node in reading.leading)
-    if not zone or len(reading.living) < len(reading.nodes) or unsettled(reading):
+    zone, number = overloaded_zone(reading), Counter(node.zone for node in reading.primaries)
+    if not zone or len(reading.reachable) < len(reading.nodes) or convergence_problems(reading):
         return []
     candidates = [
         (number[replica.zone], replica.name, node.name)
-        for node in reading.leading
+        for node in reading.primaries
         if node.zone == zone
-        for replica in reading.following(node)
+        for replica in reading.replicas_of(node)
         if number[replica.zone] + 1 < number[zone]
     ]
     if not candidates:
@@ -368,33 +377,33 @@ def moves(reading: Reading) -> list[Step]:
     ]
 
 
-def steps(reading: Reading, replicas: int) -> list[Step]:
+def next_steps(reading: ClusterView, replicas: int) -> list[Step]:
     """Return the next steps, or an empty list if the cluster needs none. Raises Failed if it cannot be reconciled.
 
     Each kind of step waits until the earlier kinds have completed and propagated.
     """
     kinds: Sequence[Callable[[], list[Step]]] = (
-        lambda: meetings(reading),
-        lambda: rescues(reading),
-        lambda: partings(reading),
-        lambda: [] if strange(reading) else shares(reading, replicas),
-        lambda: [] if strange(reading) else followings(reading),
-        lambda: moves(reading),
+        lambda: plan_meets(reading),
+        lambda: plan_forced_failovers(reading),
+        lambda: plan_stale_id_cleanup(reading),
+        lambda: [] if discovery_problems(reading) else plan_slot_assignment(reading, replicas),
+        lambda: [] if discovery_problems(reading) else plan_replication(reading),
+        lambda: plan_rebalance(reading),
     )
     return next((planned for kind in kinds if (planned := kind())), [])
 
 
-def strange(reading: Reading) -> list[str]:
+def discovery_problems(reading: ClusterView) -> list[str]:
     """Describe the members that have not discovered each other yet."""
     return [
         f"{node.name} has not discovered {other.name} yet"
-        for node in reading.living
-        for other in reading.living
+        for node in reading.reachable
+        for other in reading.reachable
         if other.id not in node.view or node.view[other.id].flags & {"handshake", "noaddr", "fail"}
     ]
 
 
-def unfit(reading: Reading, node: Node, behind: int = cluster.BEHIND) -> str:
+def member_problem(reading: ClusterView, node: Node, behind: int = cluster.MAX_LAG) -> str:
     """Return why a member is not in service, or an empty string. behind: the maximum replication lag in bytes."""
     if node.error:
         return f"{node.name} is down: {node.error}"
@@ -407,58 +416,66 @@ def unfit(reading: Reading, node: Node, behind: int = cluster.BEHIND) -> str:
     if not node.primary:
         return f"{node.name} has no slots and is not a replica"
     if not node.linked:
-        return f"{node.name} has no replication link to {reading.named(node.primary)}"
-    leader = next((other for other in reading.living if other.id == node.primary), None)
+        return f"{node.name} has no replication link to {reading.name_of(node.primary)}"
+    leader = next((other for other in reading.reachable if other.id == node.primary), None)
     lag_bytes = leader.offset - node.offset if leader else 0
     return f"{node.name} lags by {lag_bytes} bytes (limit: {behind})" if lag_bytes > behind else ""
 
 
-def unsettled(reading: Reading) -> list[str]:
+def convergence_problems(reading: ClusterView) -> list[str]:
     """Return the reasons why the reachable nodes have not converged yet."""
-    return strange(reading) + [reason for node in reading.living if (reason := unfit(reading, node))]
+    return discovery_problems(reading) + [
+        reason for node in reading.reachable if (reason := member_problem(reading, node))
+    ]
 
 
-def judge(reading: Reading, replicas: int) -> list[str]:
+def find_problems(reading: ClusterView, replicas: int) -> list[str]:
     """Return the cluster's problems as messages that name the affected members."""
-    problems = [reason for _, node in sorted(reading.nodes.items()) if (reason := unfit(reading, node))]
-    problems += strange(reading)
-    unassigned = uncovered(reading) if reading.living else ()
+    problems = [reason for _, node in sorted(reading.nodes.items()) if (reason := member_problem(reading, node))]
+    problems += discovery_problems(reading)
+    unassigned = unassigned_slots(reading) if reading.reachable else ()
     if unassigned:
-        problems.append(f"slots {told(unassigned)} are unassigned")
-    for node in reading.leading:
+        problems.append(f"slots {format_slots(unassigned)} are unassigned")
+    for node in reading.primaries:
         remote_replicas = [
-            other for other in reading.following(node) if other.zone != node.zone and not unfit(reading, other)
+            other
+            for other in reading.replicas_of(node)
+            if other.zone != node.zone and not member_problem(reading, other)
         ]
         if len(remote_replicas) < min(replicas, 1):
             problems.append(
-                f"{node.name} is the primary for slots {told(node.slots)} and has no replica in another zone"
+                f"{node.name} is the primary for slots {format_slots(node.slots)} and has no replica in another zone"
             )
-    zone = crowd(reading)
+    zone = overloaded_zone(reading)
     if zone:
         problems.append(
             f"zone {zone} has so many primaries that losing it would stop the cluster; the next deploy moves one"
         )
     declared = {node.address for node in reading.nodes.values()}
-    for address, slots in sorted(absent(reading).items()):
-        problems.append(f"slots {told(slots)} are assigned to {address}, which is not responding")
-    unknown = {peer.address for node in reading.living for peer in node.view.values() if peer.address not in declared}
+    for address, slots in sorted(unreachable_slots(reading).items()):
+        problems.append(f"slots {format_slots(slots)} are assigned to {address}, which is not responding")
+    unknown = {
+        peer.address for node in reading.reachable for peer in node.view.values() if peer.address not in declared
+    }
     problems += [
         f"{other} is in the cluster but is not declared; remove it with `holdfast remove`" for other in sorted(unknown)
     ]
     return problems
 
 
-def look(params: Mapping[str, Any]) -> Reading:
+def query_from_params(params: Mapping[str, Any]) -> ClusterView:
     """Query all members listed in the module parameters."""
-    return read(params["members"], params["zones"], cluster.access(params, 3))
+    return query_cluster(params["members"], params["zones"], cluster.access_from_params(params, 3))
 
 
-def read(members: Mapping[str, str], zones: Mapping[str, str], access: Access) -> Reading:
+def query_cluster(members: Mapping[str, str], zones: Mapping[str, str], access: Access) -> ClusterView:
     """Query all members. The arguments map their names to addresses and zones."""
-    return Reading({name: ask(name, zones.get(name, ""), address, access) for name, address in members.items()})
+    return ClusterView(
+        {name: query_node(name, zones.get(name, ""), address, access) for name, address in members.items()}
+    )
 
 
-def ask(name: str, zone: str, address: str, access: Access) -> Node:
+def query_node(name: str, zone: str, address: str, access: Access) -> Node:
     """Query one member."""
     try:
         with access.client(address) as client:
@@ -468,8 +485,8 @@ def ask(name: str, zone: str, address: str, access: Access) -> Node:
     error_text = next((reply.text for reply in replies if isinstance(reply, Error)), "")
     if error_text and not error_text.startswith("LOADING"):
         return Node(name, zone, address, error=error_text)
-    view = peers(replies[0]) if not isinstance(replies[0], Error) else {}
-    facts = info(replies[1])
+    view = parse_peers(replies[0]) if not isinstance(replies[0], Error) else {}
+    facts = parse_info(replies[1])
     replica = facts.get("role") == "slave"
     return Node(
         name,
@@ -481,19 +498,19 @@ def ask(name: str, zone: str, address: str, access: Access) -> Node:
         loading=facts.get("loading", "0") != "0",
         offset=int(facts.get("slave_repl_offset" if replica else "master_repl_offset", 0)),
         keys=replies[2] if isinstance(replies[2], int) else 0,
-        state=info(replies[3]).get("cluster_state", "") if not isinstance(replies[3], Error) else "unknown",
+        state=parse_info(replies[3]).get("cluster_state", "") if not isinstance(replies[3], Error) else "unknown",
         facts=facts,
     )
 
 
-def carry_out(reading: Reading, planned: Collection[Step], access: Access) -> None:
+def apply_steps(reading: ClusterView, planned: Collection[Step], access: Access) -> None:
     """Send each step's command to its member. Raises Failed."""
     for step in planned:
         with access.client(reading.nodes[step.node].address) as client:
             client.call(*step.command)
 
 
-def forgets(reading: Reading, name: str, address: str) -> list[Step]:
+def plan_removal(reading: ClusterView, name: str, address: str) -> list[Step]:
     """Plan CLUSTER FORGET for a stopped member. Raises Failed while it has slots or another member is down.
 
     address: the member's address, because it may no longer be declared.
@@ -513,14 +530,14 @@ def forgets(reading: Reading, name: str, address: str) -> list[Step]:
                 continue
             if peer.slots or node.primary == peer.id:
                 raise Failed(
-                    f"{name} is still the primary for slots {told(peer.slots)}; wait until a replica is promoted. "
+                    f"{name} is still the primary for slots {format_slots(peer.slots)}; wait until a replica is promoted. "
                     "If it has no replica, first add a member, which becomes its replica"
                 )
-            planned.append(_forget(node, peer))
+            planned.append(_forget_step(node, peer))
     return planned
 
 
-def probe(reading: Reading, name: str, access: Access) -> list[str]:
+def probe(reading: ClusterView, name: str, access: Access) -> list[str]:
     """Write a key to each shard through redirections, read it from the shard's nodes, and return the problems.
 
     name: the member that runs the probe, used in the key names.
@@ -528,37 +545,37 @@ def probe(reading: Reading, name: str, access: Access) -> list[str]:
     start = reading.nodes[name].address
     try:
         with access.client(start) as client:
-            keys = _keys(client, name, reading)
+            keys = _probe_keys(client, name, reading)
     except Failed as error:
         return [str(error)]
     problems = []
-    for node in reading.leading:
+    for node in reading.primaries:
         if node.name not in keys:
             problems.append(f"no probe key hashes to a slot of {node.name}")
             continue
         try:
-            problems += _written(reading, node, keys[node.name], start, access)
+            problems += _probe_shard(reading, node, keys[node.name], start, access)
         except Failed as error:
             problems.append(f"a write to {node.name} failed: {error}")
     return problems
 
 
-def _keys(client: Client, name: str, reading: Reading) -> dict[str, str]:
+def _probe_keys(client: Client, name: str, reading: ClusterView) -> dict[str, str]:
     """Find a probe key for each primary."""
-    names = [f"holdfast:verify:{name}:{number}" for number in range(64 * max(1, len(reading.leading)))]
+    names = [f"holdfast:verify:{name}:{number}" for number in range(64 * max(1, len(reading.primaries)))]
     slots = client.pipeline([("CLUSTER", "KEYSLOT", key) for key in names])
     keys: dict[str, str] = {}
     for key, slot in zip(names, slots):
-        for node in reading.leading:
+        for node in reading.primaries:
             if any(first <= slot <= last for first, last in node.slots):
                 keys.setdefault(node.name, key)
     return keys
 
 
-def _written(reading: Reading, node: Node, key: str, start: str, access: Access) -> list[str]:
+def _probe_shard(reading: ClusterView, node: Node, key: str, start: str, access: Access) -> list[str]:
     """Write a key, following MOVED as a client does, and read it from the primary and its replicas."""
     address, value = start, f"{key} {node.offset}"
-    replicas = reading.following(node)
+    replicas = reading.replicas_of(node)
     for _ in range(3):
         with access.client(address) as client:
             reply, acknowledged = client.pipeline([("SET", key, value, "EX", 60), ("WAIT", len(replicas), 5000)])

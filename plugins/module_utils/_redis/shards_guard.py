@@ -12,18 +12,18 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import Node, Reading
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import ClusterView, Node
 
 #: Switchover timeout in seconds. Writes to the shard pause for at most 5 s, then resume automatically.
-HAND_OVER = 15
+SWITCHOVER_TIMEOUT = 15
 
 
 @dataclass(frozen=True)
 class State:
     """The observed cluster state. limit: the maximum replication lag in bytes."""
 
-    reading: Reading
-    limit: int = cluster.BEHIND
+    reading: ClusterView
+    limit: int = cluster.MAX_LAG
 
     def _node(self, name: str) -> Node:
         return self.reading.nodes.get(name, Node(name, "", "", error="not a declared member"))
@@ -31,13 +31,13 @@ class State:
     def down(self, name: str) -> bool:
         """Return whether the member's server is unreachable, or is not in a shard yet."""
         node = self._node(name)
-        return bool(node.error) or self._new(node)
+        return bool(node.error) or self._is_unassigned(node)
 
-    def _new(self, node: Node) -> bool:
+    def _is_unassigned(self, node: Node) -> bool:
         """Return whether a running member has not been assigned to a shard yet."""
         return not (node.error or node.slots or node.primary)
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         """Return whether the member serves slots."""
         return bool(self._node(name).slots)
 
@@ -50,14 +50,18 @@ class State:
         """Return the reasons why the member cannot be stopped now."""
         if self.down(name):
             return []
-        others = [node for _, node in sorted(self.reading.nodes.items()) if node.name != name and not self._new(node)]
-        problems = [reason for node in others if (reason := shards.unfit(self.reading, node, self.limit))]
-        unassigned = shards.uncovered(self.reading)
+        others = [
+            node
+            for _, node in sorted(self.reading.nodes.items())
+            if node.name != name and not self._is_unassigned(node)
+        ]
+        problems = [reason for node in others if (reason := shards.member_problem(self.reading, node, self.limit))]
+        unassigned = shards.unassigned_slots(self.reading)
         if unassigned:
-            problems.append(f"slots {shards.told(unassigned)} are unassigned")
-        if self.leads(name) and not self.successor(name):
+            problems.append(f"slots {shards.format_slots(unassigned)} are unassigned")
+        if self.is_leader(name) and not self.successor(name):
             problems.append(
-                f"{name} is the primary for slots {shards.told(self._node(name).slots)}, and no replica can be promoted"
+                f"{name} is the primary for slots {shards.format_slots(self._node(name).slots)}, and no replica can be promoted"
             )
         return problems
 
@@ -65,7 +69,9 @@ class State:
         """Return the replica to promote: one that is in sync, preferably in another zone."""
         node = self._node(name)
         candidates = [
-            replica for replica in self.reading.following(node) if not shards.unfit(self.reading, replica, self.limit)
+            replica
+            for replica in self.reading.replicas_of(node)
+            if not shards.member_problem(self.reading, replica, self.limit)
         ]
         return (
             min(candidates, key=lambda replica: (replica.zone == node.zone, -replica.offset, replica.name)).name
@@ -75,8 +81,8 @@ class State:
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
         """Return the reasons why the member has not recovered yet."""
-        problems = [shards.unfit(self.reading, self._node(name), self.limit)]
-        return [reason for reason in problems if reason] + shards.strange(self.reading)
+        problems = [shards.member_problem(self.reading, self._node(name), self.limit)]
+        return [reason for reason in problems if reason] + shards.discovery_problems(self.reading)
 
 
 class Adapter:
@@ -92,7 +98,7 @@ class Adapter:
         zones: Mapping[str, str],
         access: Access,
         *,
-        limit: int = cluster.BEHIND,
+        limit: int = cluster.MAX_LAG,
         clock: Clock = REAL,
     ) -> None:
         """Store the connection settings."""
@@ -101,9 +107,9 @@ class Adapter:
 
     def load(self) -> State:
         """Query all servers."""
-        return State(shards.read(self.members, self.zones, self.access), self.limit)
+        return State(shards.query_cluster(self.members, self.zones, self.access), self.limit)
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         """Promote the replica. Its primary pauses writes until the replica has caught up.
 
         Raises Failed if the replica is not promoted.
@@ -112,11 +118,11 @@ class Adapter:
         def request_failover() -> str:
             with self.access.client(self.members[successor]) as client:
                 client.call("CLUSTER", "FAILOVER")
-            return until(promotion_problem, HAND_OVER / 3, 0.2, self.clock)
+            return until(promotion_problem, SWITCHOVER_TIMEOUT / 3, 0.2, self.clock)
 
         def promotion_problem() -> str:
-            return "" if self.load().leads(successor) else f"{successor} did not take over the slots of {name}"
+            return "" if self.load().is_leader(successor) else f"{successor} did not take over the slots of {name}"
 
-        reason = until(request_failover, HAND_OVER, 1, self.clock)
+        reason = until(request_failover, SWITCHOVER_TIMEOUT, 1, self.clock)
         if reason:
             raise Failed(reason)

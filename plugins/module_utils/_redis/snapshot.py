@@ -19,14 +19,14 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
-NOT_MY_TURN = 75  # the exit status that `restic` reads as "another member takes the backup"
+EXIT_SKIPPED = 75  # the exit status that `restic` reads as "another member takes the backup"
 SNAPSHOT = "dump.rdb"
 SLOTS = 16384
-SYNC = 10  # seconds for a replica to reach the offset that its primary had when the backup started
+SYNC_TIMEOUT = 10  # seconds for a replica to reach the offset that its primary had when the backup started
 CLI = Path(__file__).resolve().parent / "cli"  # redis-cli as the administrator, also installed by the role
 
 
-def ask(*argv: str) -> str:
+def run(*argv: str) -> str:
     """Run a command and return its output. Exits with its error output if it fails."""
     result = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1800, check=False)
     if result.returncode:
@@ -35,26 +35,26 @@ def ask(*argv: str) -> str:
     return result.stdout
 
 
-def leads(role: str) -> bool:
+def is_primary(role: str) -> bool:
     """Return whether the output of ROLE is from a primary."""
     return role.split()[:1] == ["master"]
 
 
-def version(output: str) -> str:
+def parse_version(output: str) -> str:
     """Parse the server version from the output of INFO."""
     return next((line.split(":", 1)[1] for line in output.split() if line.startswith("redis_version:")), "")
 
 
 def persistence() -> dict[str, str]:
     """Return the fields of INFO persistence."""
-    lines = ask(str(CLI), "INFO", "persistence").split()
+    lines = run(str(CLI), "INFO", "persistence").split()
     return dict(line.split(":", 1) for line in lines if ":" in line)
 
 
-def begun() -> bool:
+def start_bgsave() -> bool:
     """Start BGSAVE. Returns False if another child process is running, such as an automatic save."""
     try:
-        ask(str(CLI), "BGSAVE")
+        run(str(CLI), "BGSAVE")
     except SystemExit as refusal:
         if "in progress" in str(refusal) or "child process" in str(refusal):
             return False
@@ -62,7 +62,7 @@ def begun() -> bool:
     return True
 
 
-def stamp(file: Path) -> tuple[int, int]:
+def file_signature(file: Path) -> tuple[int, int]:
     """Return the inode and mtime, which distinguish a file from an earlier one with the same name."""
     try:
         facts = file.stat()
@@ -71,12 +71,12 @@ def stamp(file: Path) -> tuple[int, int]:
     return facts.st_ino, facts.st_mtime_ns
 
 
-def snapshot() -> Path:
+def save_snapshot() -> Path:
     """Make the server save a new snapshot, and return its path. The status of earlier saves is ignored.
 
     Avoids `redis-cli --rdb`, which the Sentinels would register as a replica and monitor forever.
     """
-    settings = ask(str(CLI), "CONFIG", "GET", "dir", "dbfilename").split()
+    settings = run(str(CLI), "CONFIG", "GET", "dir", "dbfilename").split()
     config = dict(zip(settings[::2], settings[1::2]))
     file, deadline = Path(config["dir"], config["dbfilename"]), time.monotonic() + 1800
     before, started = (0, 0), False
@@ -84,27 +84,27 @@ def snapshot() -> Path:
         if persistence()["rdb_bgsave_in_progress"] == "0":
             if started:
                 break
-            before = stamp(file)
-            started = begun()
+            before = file_signature(file)
+            started = start_bgsave()
         if time.monotonic() > deadline:
             raise SystemExit("the server has not written its snapshot after 30 minutes; check its journal")
         time.sleep(0.3)
-    if stamp(file) == before:
+    if file_signature(file) == before:
         raise SystemExit("the server could not write its snapshot; check its journal")
     return file
 
 
-def checked(file: Path) -> int:
+def verify_snapshot(file: Path) -> int:
     """Verify a snapshot and count its keys in all databases, including expired ones. Raises SystemExit if corrupt."""
-    return keys(ask("redis-check-rdb", str(file)))
+    return parse_key_count(run("redis-check-rdb", str(file)))
 
 
-def keys(output: str) -> int:
+def parse_key_count(output: str) -> int:
     """Parse the number of keys from the output of redis-check-rdb."""
     return next(int(line.split()[1]) for line in output.splitlines() if line.endswith(" keys read"))
 
 
-def shards(reply: Iterable[Any]) -> list[dict[str, Any]]:
+def parse_shards(reply: Iterable[Any]) -> list[dict[str, Any]]:
     """Parse the JSON output of CLUSTER SHARDS into the shards that have slots, sorted by first slot.
 
     Each has `slots`, the address (`primary`) and `id` of its primary, and the addresses of its online `replicas`.
@@ -119,25 +119,25 @@ def shards(reply: Iterable[Any]) -> list[dict[str, Any]]:
             shard_list.append(
                 {
                     "slots": sorted(zip(numbers[::2], numbers[1::2])),
-                    "primary": where(leads[0]),
+                    "primary": node_address(leads[0]),
                     "id": leads[0]["id"],
-                    "replicas": sorted(where(node) for node in nodes if node["role"] != "master"),
+                    "replicas": sorted(node_address(node) for node in nodes if node["role"] != "master"),
                 }
             )
     shard_list.sort(key=lambda shard: shard["slots"])
-    problem = gap([pair for shard in shard_list for pair in shard["slots"]])
+    problem = coverage_problem([pair for shard in shard_list for pair in shard["slots"]])
     if problem:
         raise SystemExit(f"{problem}; refusing to take an incomplete backup")
     return shard_list
 
 
-def where(node: dict[str, Any]) -> str:
+def node_address(node: dict[str, Any]) -> str:
     """Return the `host:port` of a node in CLUSTER SHARDS."""
     port = node.get("tls-port") or node["port"]
     return f"[{node['ip']}]:{port}" if ":" in node["ip"] else f"{node['ip']}:{port}"
 
 
-def gap(pairs: Sequence[Sequence[int]]) -> str:
+def coverage_problem(pairs: Sequence[Sequence[int]]) -> str:
     """Check that the ranges cover every slot exactly once. Returns the problem, or an empty string."""
     end = 0
     for first, last in sorted((pair[0], pair[1]) for pair in pairs):
@@ -149,7 +149,7 @@ def gap(pairs: Sequence[Sequence[int]]) -> str:
     return "" if end == SLOTS else f"no reachable primary serves slots {end}-{SLOTS - 1}"
 
 
-def member(address: str) -> list[str]:
+def cli_for(address: str) -> list[str]:
     """Return the redis-cli command for another member. The last host and port arguments take precedence."""
     host, _, port = address.rpartition(":")
     return [str(CLI), "-h", host.strip("[]"), "-p", port]
@@ -157,14 +157,14 @@ def member(address: str) -> list[str]:
 
 def replication(address: str) -> dict[str, str]:
     """Return the fields of a member's INFO replication."""
-    lines = ask(*member(address), "INFO", "replication").split()
+    lines = run(*cli_for(address), "INFO", "replication").split()
     return dict(line.split(":", 1) for line in lines if ":" in line)
 
 
-def source(shard: dict[str, Any]) -> str:
+def choose_source(shard: dict[str, Any]) -> str:
     """Choose the member to back up: a replica that reaches the primary's current offset, otherwise the primary."""
     target_offset = int(replication(shard["primary"])["master_repl_offset"])
-    deadline = time.monotonic() + SYNC
+    deadline = time.monotonic() + SYNC_TIMEOUT
     while shard["replicas"] and time.monotonic() < deadline:
         for replica in shard["replicas"]:
             facts = replication(replica)
@@ -176,27 +176,27 @@ def source(shard: dict[str, Any]) -> str:
 
 def topology() -> list[dict[str, Any]]:
     """Return this member's view of the shards. Raises SystemExit if slots are uncovered or migrating."""
-    shard_list = shards(json.loads(ask(str(CLI), "--json", "CLUSTER", "SHARDS")))
+    shard_list = parse_shards(json.loads(run(str(CLI), "--json", "CLUSTER", "SHARDS")))
     for shard in shard_list:
-        own = [line for line in ask(*member(shard["primary"]), "CLUSTER", "NODES").splitlines() if "myself" in line]
+        own = [line for line in run(*cli_for(shard["primary"]), "CLUSTER", "NODES").splitlines() if "myself" in line]
         if "[" in "".join(own).partition(" connected")[2]:
             raise SystemExit(f"slots of {shard['primary']} are migrating; backups resume when the migration finishes")
     return shard_list
 
 
-def copy_shards(place: Path) -> dict[str, Any] | None:
+def back_up_shards(place: Path) -> dict[str, Any] | None:
     """Fetch every shard's data through replication. Returns a summary, or None if another member takes the backup.
 
     Shards are backed up one at a time: each is consistent, but the backup is not a single point in time.
     """
     shard_list = topology()
-    if shard_list[0]["id"] != ask(str(CLI), "CLUSTER", "MYID").strip():
+    if shard_list[0]["id"] != run(str(CLI), "CLUSTER", "MYID").strip():
         return None
-    cluster_info = dict(line.split(":", 1) for line in ask(str(CLI), "CLUSTER", "INFO").split() if ":" in line)
+    cluster_info = dict(line.split(":", 1) for line in run(str(CLI), "CLUSTER", "INFO").split() if ":" in line)
     for shard in shard_list:
-        address, file = source(shard), f"slots-{shard['slots'][0][0]:05}.rdb"
-        ask(*member(address), "--rdb", str(place / file))
-        shard.update(source=address, file=file, keys=checked(place / file))
+        address, file = choose_source(shard), f"slots-{shard['slots'][0][0]:05}.rdb"
+        run(*cli_for(address), "--rdb", str(place / file))
+        shard.update(source=address, file=file, keys=verify_snapshot(place / file))
         shard["bytes"] = (place / file).stat().st_size
     if [shard["slots"] for shard in topology()] != [shard["slots"] for shard in shard_list]:
         raise SystemExit("slots migrated during the backup; the next run will retry")
@@ -208,26 +208,26 @@ def copy_shards(place: Path) -> dict[str, Any] | None:
     }
 
 
-def copy(place: Path) -> dict[str, Any] | None:
+def back_up_primary(place: Path) -> dict[str, Any] | None:
     """Back up a new snapshot of the single primary. Returns a summary, or None if another member takes the backup."""
-    if not leads(ask(str(CLI), "ROLE")):
+    if not is_primary(run(str(CLI), "ROLE")):
         return None
     file = place / SNAPSHOT
     # The path comes from the server, so read it as the server's user: it must not expose files that user cannot read.
     with file.open("wb") as target:
         run_as: dict[str, Any] = {"user": "redis", "group": "redis", "extra_groups": []}
-        subprocess.run(["cat", "--", str(snapshot())], stdout=target, check=True, **run_as)
-    return {"keys": checked(file), "bytes": file.stat().st_size}
+        subprocess.run(["cat", "--", str(save_snapshot())], stdout=target, check=True, **run_as)
+    return {"keys": verify_snapshot(file), "bytes": file.stat().st_size}
 
 
 def main() -> int:
     """Write and verify the backup, and print its summary."""
     os.umask(0o077)
-    clustered = "cluster_enabled:1" in ask(str(CLI), "INFO", "cluster")
-    summary = (copy_shards if clustered else copy)(Path(sys.argv[1]))
+    clustered = "cluster_enabled:1" in run(str(CLI), "INFO", "cluster")
+    summary = (back_up_shards if clustered else back_up_primary)(Path(sys.argv[1]))
     if summary is None:
-        return NOT_MY_TURN
-    print(json.dumps({"version": version(ask(str(CLI), "INFO", "server")), **summary}))
+        return EXIT_SKIPPED
+    print(json.dumps({"version": parse_version(run(str(CLI), "INFO", "server")), **summary}))
     return 0
 
 

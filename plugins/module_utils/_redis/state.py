@@ -17,8 +17,14 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as seed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error, Word, pairs, split
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Watch
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
+    Argument,
+    Client,
+    Error,
+    parse_pairs,
+    split_address,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Monitor
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.users import Plan
 
 #: Size units, as defined in redis.conf.
@@ -28,7 +34,7 @@ EVENTS = "g$lshzxetd"
 SECRET = ("masterauth", "tls-key-file-pass", "auth-pass", "sentinel-pass")
 
 
-def plain(value: Any) -> str:
+def normalize(value: Any) -> str:
     """Normalize a setting to the format of CONFIG GET: sizes in bytes, booleans as yes and no."""
     if isinstance(value, bool):
         return "yes" if value else "no"
@@ -39,27 +45,29 @@ def plain(value: Any) -> str:
     return str(int(match[1]) * UNITS[match[2]]) if match else text
 
 
-def limits(text: str) -> dict[str, tuple[str, ...]]:
+def parse_buffer_limits(text: str) -> dict[str, tuple[str, ...]]:
     """Parse output buffer limits by client class. The server reports every class, including those not set."""
-    words = [plain(word) for word in text.lower().replace("slave", "replica").split()]
+    words = [normalize(word) for word in text.lower().replace("slave", "replica").split()]
     return {words[start]: tuple(words[start + 1 : start + 4]) for start in range(0, len(words), 4)}
 
 
-def same(key: str, wanted: str, live: str) -> bool:
+def is_equivalent(key: str, wanted: str, live: str) -> bool:
     """Return whether two normalized values are equivalent to the server."""
     if key == "notify-keyspace-events":
         return set(wanted.replace("A", EVENTS)) == set(live.replace("A", EVENTS))
     if key == "client-output-buffer-limit":
-        return limits(wanted).items() <= limits(live).items()
+        return parse_buffer_limits(wanted).items() <= parse_buffer_limits(live).items()
     return wanted == live
 
 
-def settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
+def plan_settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
     """Plan the CONFIG SET command. live: the result of CONFIG GET. Raises Failed for an unknown setting."""
     unknown = sorted(set(wanted) - set(live))
     if unknown:
         raise Failed(f"redis_settings: this Redis version has no setting {', '.join(unknown)}")
-    changed = {key: plain(value) for key, value in wanted.items() if not same(key, plain(value), live[key])}
+    changed = {
+        key: normalize(value) for key, value in wanted.items() if not is_equivalent(key, normalize(value), live[key])
+    }
     if not changed:
         return Plan()
     descriptions = [
@@ -68,20 +76,20 @@ def settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
     return Plan([("CONFIG", "SET", *(word for pair in changed.items() for word in pair))], descriptions)
 
 
-def watching(watch: Watch, told: Mapping[str, str] | None, file: Mapping[str, str], primary: str) -> Plan:
+def plan_monitoring(watch: Monitor, told: Mapping[str, str] | None, file: Mapping[str, str], primary: str) -> Plan:
     """Plan the commands for a Sentinel. told: its SENTINEL MASTER reply, or None if it does not monitor the cluster.
 
     file: the users and passwords in its configuration file. primary: the live primary's address. Raises Failed if it
     must start monitoring and there is no primary.
     """
-    commands: list[Sequence[Word]] = []
+    commands: list[Sequence[Argument]] = []
     descriptions: list[str] = []
     if told is None:
         if not primary:
             raise Failed(
                 f"the Sentinel of {watch.name} is not monitoring the cluster, and there is no primary to monitor"
             )
-        host, port = split(primary)
+        host, port = split_address(primary)
         commands.append(("SENTINEL", "MONITOR", watch.cluster, host, port, watch.quorum))
         descriptions.append(f"started monitoring {watch.cluster}")
     current = {**file, **(told or {})}
@@ -89,31 +97,34 @@ def watching(watch: Watch, told: Mapping[str, str] | None, file: Mapping[str, st
         if current.get(key) != value:
             commands.append(("SENTINEL", "SET", watch.cluster, key, value))
             descriptions.append(f"{key} changed" if key in SECRET else f"{key}: {current.get(key)!r} -> {value!r}")
-    for key, value in watch.own.items():
+    for key, value in watch.global_settings.items():
         if current.get(key) != value:
             commands.append(("SENTINEL", "CONFIG", "SET", key, value))
             descriptions.append(f"{key} changed" if key in SECRET else f"{key}: {current.get(key)!r} -> {value!r}")
     return Plan(commands, descriptions)
 
 
-def look_settings(client: Client, wanted: Mapping[str, Any]) -> Plan:
+def diff_settings(client: Client, wanted: Mapping[str, Any]) -> Plan:
     """Query a running server and plan its setting changes."""
-    return settings(wanted, pairs(client.call("CONFIG", "GET", "*")))
+    return plan_settings(wanted, parse_pairs(client.call("CONFIG", "GET", "*")))
 
 
-def look_watching(client: Client, watch: Watch, file: Path, reading: cluster.Reading) -> Plan:
+def diff_monitoring(client: Client, watch: Monitor, file: Path, reading: cluster.ClusterView) -> Plan:
     """Query a running Sentinel, read its configuration file, and plan its changes."""
     reported = client.pipeline([("SENTINEL", "MASTER", watch.cluster)])[0]
     try:
-        credentials = seed.kept(file.read_text(encoding="utf-8"), watch)
+        credentials = seed.read_sentinel_credentials(file.read_text(encoding="utf-8"), watch)
     except OSError as error:
         raise Failed(f"{file}: {error.strerror}; the Sentinel writes this file itself and must be running") from error
-    return watching(
-        watch, None if isinstance(reported, Error) else pairs(reported), credentials, cluster.primary(reading)
+    return plan_monitoring(
+        watch,
+        None if isinstance(reported, Error) else parse_pairs(reported),
+        credentials,
+        cluster.live_primary(reading),
     )
 
 
-def carry_out(client: Client, plan: Plan) -> None:
+def apply_plan(client: Client, plan: Plan) -> None:
     """Send the commands. Raises Failed with the errors of rejected ones."""
     replies = client.pipeline(plan.commands) if plan.commands else []
     errors = [reply.text for reply in replies if isinstance(reply, Error)]
@@ -121,15 +132,15 @@ def carry_out(client: Client, plan: Plan) -> None:
         raise Failed(f"redis {client.server} rejected the configuration: {'; '.join(errors)}")
 
 
-def unsettled(reading: cluster.Reading, name: str) -> str:
+def readiness_problem(reading: cluster.ClusterView, name: str) -> str:
     """Return why a member is not in service yet or its Sentinel reports an error, or an empty string."""
     try:
-        leader = cluster.primary(reading)
+        leader = cluster.live_primary(reading)
     except Failed as error:
         return str(error)
     if not leader:
         return "there is no primary"
-    reason = cluster.unfit(reading, reading.members[name], leader)
+    reason = cluster.member_problem(reading, reading.members[name], leader)
     if reason:
         return reason
     sentinel = reading.sentinels[name]

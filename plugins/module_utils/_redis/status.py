@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import info
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_info
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
 
 
-def judge(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool) -> Report:
+def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool) -> Report:
     """Build the report from INFO, plus CLUSTER INFO in a Redis Cluster. members: `host:port` by name."""
     is_primary = facts.get("role") == "master"
     fatal = {
@@ -27,7 +27,7 @@ def judge(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool
     names, lags = {address: name for name, address in members.items()}, {}
     for number in range(int(facts.get("connected_slaves", 0))):
         replica = dict(part.split("=", 1) for part in facts.get(f"slave{number}", "").split(",") if "=" in part)
-        if name := names.get(cluster.join(replica.get("ip", ""), replica.get("port"))):
+        if name := names.get(cluster.join_address(replica.get("ip", ""), replica.get("port"))):
             lags[name] = max(0, int(facts["master_repl_offset"]) - int(replica["offset"]))
     return Report(
         serving, problems, "primary" if is_primary else "replica", is_primary, sharded, lags=lags, lag_unit="bytes"
@@ -39,12 +39,12 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     access = cluster.Access(guard["access"]["ca"], guard["access"]["user"], [guard["access"]["password"]])
     sharded = guard["kind"] == "redis_shards"
     with access.client(guard["members"][guard["name"]]) as client:
-        facts = info(client.call("INFO"))
+        facts = parse_info(client.call("INFO"))
         if facts.get("loading", "0") != "0":
             return down("loading its data")
         if sharded:
-            facts.update(info(client.call("CLUSTER", "INFO")))
-    return judge(facts, guard["members"], sharded=sharded)
+            facts.update(parse_info(client.call("CLUSTER", "INFO")))
+    return build_report(facts, guard["members"], sharded=sharded)
 
 
 STATUS = {"redis": report, "redis_shards": report}

@@ -15,7 +15,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error, Word, pairs
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
+    Argument,
+    Client,
+    Error,
+    parse_pairs,
+)
 
 SCRATCH = "holdfast-scratch"
 #: Always disabled, so every client must send a user name.
@@ -33,7 +38,7 @@ class User:
     channels: Sequence[str] = ()
 
     @property
-    def rights(self) -> list[str]:
+    def permissions(self) -> list[str]:
         """The ACL SETUSER rules, without passwords."""
         patterns = [_pattern(key) for key in self.keys]
         return [*patterns, *(f"&{channel}" for channel in self.channels), *self.commands]
@@ -46,7 +51,12 @@ class User:
     @property
     def rules(self) -> list[str]:
         """The complete rule list, starting with a reset."""
-        return ["reset", "on" if self.passwords else "off", *(f"#{digest}" for digest in self.digests), *self.rights]
+        return [
+            "reset",
+            "on" if self.passwords else "off",
+            *(f"#{digest}" for digest in self.digests),
+            *self.permissions,
+        ]
 
 
 def _pattern(key: str) -> str:
@@ -54,7 +64,7 @@ def _pattern(key: str) -> str:
     return key if key.startswith(("~", "%")) else f"~{key}"
 
 
-def of(declared: Sequence[Mapping[str, Any]], *, sentinel: bool = False) -> list[User]:
+def from_params(declared: Sequence[Mapping[str, Any]], *, sentinel: bool = False) -> list[User]:
     """Build the users for the servers or the Sentinels from module parameters, plus the default user.
 
     A user without Sentinel permissions is not created on the Sentinels.
@@ -71,7 +81,7 @@ def of(declared: Sequence[Mapping[str, Any]], *, sentinel: bool = False) -> list
     return [User(DEFAULT), *users]
 
 
-def file(users: Sequence[User]) -> str:
+def render_acl_file(users: Sequence[User]) -> str:
     """Render an ACL file."""
     return "".join(f"user {user.name} {' '.join(user.rules)}\n" for user in users)
 
@@ -80,7 +90,7 @@ def file(users: Sequence[User]) -> str:
 class Plan:
     """The commands to run, and descriptions of them that contain no secrets."""
 
-    commands: Sequence[Sequence[Word]] = field(default=(), repr=False)
+    commands: Sequence[Sequence[Argument]] = field(default=(), repr=False)
     words: Sequence[str] = ()
 
 
@@ -90,7 +100,7 @@ def plan(users: Sequence[User], live: Mapping[str, tuple[Any, Any]], names: Sequ
     live: for each user, the ACL GETUSER replies for that user (None if it does not exist) and for the scratch user with
     the declared permissions. names: all users on the server.
     """
-    commands: list[Sequence[Word]] = []
+    commands: list[Sequence[Argument]] = []
     descriptions: list[str] = []
     for user in users:
         reason = _difference(user, *live[user.name])
@@ -108,7 +118,7 @@ def plan(users: Sequence[User], live: Mapping[str, tuple[Any, Any]], names: Sequ
 def _difference(user: User, live: Any, scratch: Any) -> str:
     if live is None:
         return "is new"
-    actual, desired = pairs(live), pairs(scratch)
+    actual, desired = parse_pairs(live), parse_pairs(scratch)
     if sorted(actual["passwords"]) != user.digests:
         return f"{len(user.digests)} passwords replace the current {len(actual['passwords'])}"
     if ("on" in actual["flags"]) != bool(user.passwords) or "nopass" in actual["flags"]:
@@ -117,12 +127,12 @@ def _difference(user: User, live: Any, scratch: Any) -> str:
     return "permissions differ" if any(actual.get(part) != desired.get(part) for part in permissions) else ""
 
 
-def look(client: Client, users: Sequence[User]) -> Plan:
+def diff_users(client: Client, users: Sequence[User]) -> Plan:
     """Query a running server and plan its ACL changes. Raises Failed, including when it rejects a rule."""
-    commands: list[Sequence[Word]] = []
+    commands: list[Sequence[Argument]] = []
     for user in users:
         commands += [
-            ("ACL", "SETUSER", SCRATCH, "reset", *user.rights),
+            ("ACL", "SETUSER", SCRATCH, "reset", *user.permissions),
             ("ACL", "GETUSER", SCRATCH),
             ("ACL", "GETUSER", user.name),
         ]
@@ -134,7 +144,7 @@ def look(client: Client, users: Sequence[User]) -> Plan:
     return plan(users, live, replies[-1])
 
 
-def carry_out(client: Client, plan: Plan) -> None:
+def apply_plan(client: Client, plan: Plan) -> None:
     """Apply the plan and save the ACL file. Raises Failed."""
     if not plan.commands:
         return

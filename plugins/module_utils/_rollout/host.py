@@ -36,7 +36,7 @@ def guarded(members: Sequence[Mapping[str, Any]]) -> list[Guarded]:
 
 
 @contextmanager
-def _of(member: Guarded) -> Iterator[None]:
+def _prefix_errors(member: Guarded) -> Iterator[None]:
     """Prefix errors with the service name."""
     try:
         yield
@@ -44,11 +44,13 @@ def _of(member: Guarded) -> Iterator[None]:
         raise Failed(f"{member.service}: {error}") from error
 
 
-def wait_until_spared(members: Sequence[Guarded], seconds: float, clock: Clock = REAL) -> None:
+def wait_until_safe_to_stop(members: Sequence[Guarded], seconds: float, clock: Clock = REAL) -> None:
     """Wait until every cluster can tolerate losing its member. Takes no lock. Raises Failed with all reasons."""
 
     def reasons() -> list[str]:
-        objections = {member.service: guard.foresee(member.adapter, member.lock, member.name) for member in members}
+        objections = {
+            member.service: guard.predict_refusal(member.adapter, member.lock, member.name) for member in members
+        }
         return [f"{service}: {'; '.join(why)}" for service, why in objections.items() if why]
 
     if remaining := until(reasons, seconds, 2, clock):
@@ -67,23 +69,25 @@ def take_down(
     moved = {}
     with ExitStack() as stack:
         for member in running:  # every controller takes them in this order, so two cannot deadlock
-            with _of(member):
-                guard.turn(member.adapter, stack.enter_context(member.lock), member.name, clock)
+            with _prefix_errors(member):
+                guard.acquire_lock(member.adapter, stack.enter_context(member.lock), member.name, clock)
         for member in running:
-            with _of(member):
-                guard.ask(member.adapter, member.lock, member.name, clock, seconds)
+            with _prefix_errors(member):
+                guard.wait_until_stoppable(member.adapter, member.lock, member.name, clock, seconds)
         for member in reversed(running):  # etcd last: the others use it for their own switchover
-            with _of(member):
-                state = guard.ask(member.adapter, member.lock, member.name, clock, seconds)
-                moved[member.service] = guard.hand_over(member.adapter, member.lock, member.name, state, clock)[1]
+            with _prefix_errors(member):
+                state = guard.wait_until_stoppable(member.adapter, member.lock, member.name, clock, seconds)
+                moved[member.service] = guard.switch_over(member.adapter, member.lock, member.name, state, clock)[1]
         for member in running:
-            with _of(member):
-                guard.ask(member.adapter, member.lock, member.name, clock, seconds)  # the switchovers took time
+            with _prefix_errors(member):
+                guard.wait_until_stoppable(
+                    member.adapter, member.lock, member.name, clock, seconds
+                )  # the switchovers took time
                 if isinstance(member.adapter, guard.Preparing):
                     member.adapter.prepare(member.name)
         for member in running:
-            with _of(member):
-                member.lock.insist()
+            with _prefix_errors(member):
+                member.lock.confirm_held()
         act()
         for member in running:
             member.lock.leave()
@@ -106,5 +110,5 @@ def resume(members: Sequence[Guarded]) -> None:
     """Undo the preparations of take_down. Raises Failed."""
     for member in members:
         if isinstance(member.adapter, guard.Preparing):
-            with _of(member):
+            with _prefix_errors(member):
                 member.adapter.resume()

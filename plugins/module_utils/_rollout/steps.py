@@ -9,42 +9,42 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import alone, guard, member
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard, host_lock, member
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._rollout import host, journal, switchover
 from ansible_collections.holdfast.platform.plugins.module_utils._status import members
 
-Given = Mapping[str, Any]
+Params = Mapping[str, Any]
 Result = dict[str, Any]
 #: Seconds between scheduling the reboot and its start, so that the module can return its result.
-DELAY = 2
+REBOOT_DELAY = 2
 #: Response timeout for a recovering member, in seconds.
-RESPONSE = 20
+RESPONSE_TIMEOUT = 20
 
 
-def _enqueue(params: Given) -> Result:
+def _enqueue(params: Params) -> Result:
     journal.write(params["name"], params["entry"])
     return {}
 
 
-def _check(params: Given) -> Result:
-    alone.check_held([unit for entry in params["members"] for unit in entry["units"]])
-    host.wait_until_spared(host.guarded(params["members"]), params["timeout"])
+def _check(params: Params) -> Result:
+    host_lock.check_held([unit for entry in params["members"] for unit in entry["units"]])
+    host.wait_until_safe_to_stop(host.guarded(params["members"]), params["timeout"])
     return {}
 
 
-def _reboot(params: Given) -> Result:
+def _reboot(params: Params) -> Result:
     guarded = host.guarded(params["members"])
 
     def schedule() -> None:
         journal.update(params["name"], healthy=params["healthy"], boot_id=journal.boot_id())
-        run(["systemd-run", f"--on-active={DELAY}", "--timer-property=AccuracySec=100ms", "systemctl", "reboot"])
+        run(["systemd-run", f"--on-active={REBOOT_DELAY}", "--timer-property=AccuracySec=100ms", "systemctl", "reboot"])
 
     return {"changed": True, "leaders": host.take_down(guarded, schedule, params["timeout"])}
 
 
-def _restart(params: Given) -> Result:
+def _restart(params: Params) -> Result:
     (entry,) = params["members"]
     units = [unit.name for unit in members.units_of([entry])[entry["service"]]]
     if not units:
@@ -52,7 +52,7 @@ def _restart(params: Given) -> Result:
 
     def restart() -> None:
         for unit in units:
-            member.carry_out(member.Step("restart", unit), params["timeout"])
+            member.apply_step(member.Step("restart", unit), params["timeout"])
 
     leaders = {}
     if guarded := host.guarded([entry]):
@@ -70,7 +70,7 @@ def _restart(params: Given) -> Result:
     return {"changed": True, "leaders": leaders}
 
 
-def _switchover(params: Given) -> Result:
+def _switchover(params: Params) -> Result:
     (guarded_member,) = host.guarded(params["members"])
     names = list(params["members"][0]["guard"]["members"])
     try:
@@ -80,12 +80,12 @@ def _switchover(params: Given) -> Result:
     return {"changed": old != new, "leaders": {guarded_member.service: new}}
 
 
-def _recover(params: Given) -> Result:
+def _recover(params: Params) -> Result:
     guarded = host.guarded(params["members"])
     healthy = journal.read().get(params["name"], {}).get("healthy", ())
 
     def problems() -> list[str]:
-        reports = members.check(params["members"], RESPONSE)
+        reports = members.check(params["members"], RESPONSE_TIMEOUT)
         return [
             f"{service}: {'; '.join(report.problems)}"
             for service, report in reports.items()
@@ -102,17 +102,17 @@ def _recover(params: Given) -> Result:
     return {}
 
 
-def _abort(params: Given) -> Result:
+def _abort(params: Params) -> Result:
     host.resume(host.guarded(params["members"]))
     return {}
 
 
-def _finish(params: Given) -> Result:
+def _finish(params: Params) -> Result:
     journal.remove(params["name"])
     return {}
 
 
-STEPS: dict[str, Callable[[Given], Result]] = {
+STEPS: dict[str, Callable[[Params], Result]] = {
     "enqueue": _enqueue,
     "check": _check,
     "reboot": _reboot,

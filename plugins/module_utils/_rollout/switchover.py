@@ -36,7 +36,7 @@ def choose(state: guard.State, members: Sequence[str], target: str) -> tuple[str
 
     Other members may be down: a switchover stops no member, and may be needed to evacuate a failing host.
     """
-    leaders = [name for name in members if state.leads(name)]
+    leaders = [name for name in members if state.is_leader(name)]
     if target in leaders:
         return target, target
     if isinstance(state, Sharded):
@@ -69,20 +69,22 @@ def perform(
         if old == new:
             return old, new
         with adapter.preferring(new) if target and isinstance(adapter, Electing) else nullcontext():
-            adapter.hand_over(old, new)
+            adapter.switch_over(old, new)
 
         def leaders() -> list[str]:
             now = adapter.load()
-            return [name for name in members if now.leads(name) and (name == old or not state.leads(name))]
+            return [name for name in members if now.is_leader(name) and (name == old or not state.is_leader(name))]
 
         def pending() -> str:
             return (
-                "" if leaders() not in ([], [old]) else f"{new} is not the leader {guard.HAND_OVER} s after the request"
+                ""
+                if leaders() not in ([], [old])
+                else f"{new} is not the leader {guard.SWITCHOVER_TIMEOUT} s after the request"
             )
 
-        if reason := until(pending, guard.HAND_OVER, 0.5, clock):
+        if reason := until(pending, guard.SWITCHOVER_TIMEOUT, 0.5, clock):
             raise Failed(reason)
-        guard.settle(adapter, old, state, guard.HAND_OVER, clock)
+        guard.wait_for_sync(adapter, old, state, guard.SWITCHOVER_TIMEOUT, clock)
         elected = ", ".join(leaders())
     if target and elected != target:
         raise Failed(f"the cluster elected {elected or 'no member'} instead of {target}")

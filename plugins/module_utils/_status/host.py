@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import ends
+from ansible_collections.holdfast.platform.plugins.module_utils._certificate import expiry
 
 _SAMPLE = re.compile(r"^holdfast_backup_(\w+)\{(.*)\} ([\d.]+)$", re.MULTILINE)
 
@@ -66,7 +66,7 @@ def certificates(members: Iterable[Mapping[str, Any]], pki: Path = Path("/etc/ho
 
 def _expiry(certificate: Path) -> float:
     try:
-        return ends.end(certificate)
+        return expiry.expiry_time(certificate)
     except (ValueError, OSError):
         return 0
 

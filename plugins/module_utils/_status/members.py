@@ -37,7 +37,7 @@ OPTION: dict[str, Any] = {
         "guard": guard_spec.OPTION,
     },
 }
-Given = Mapping[str, Any]
+MemberSpec = Mapping[str, Any]
 
 
 def expected(units: Sequence[member.Unit], *, optional: bool) -> list[member.Unit]:
@@ -53,24 +53,24 @@ def unit_problem(unit: member.Unit) -> str:
     """Return why a unit does not run; empty when it does. A crash loop spends most of its time `activating`."""
     if unit.load == "not-found":
         return f"{unit.name} is not installed"
-    return "" if unit.runs and unit.active != "activating" else f"{unit.name} is {unit.active}"
+    return "" if unit.is_running and unit.active != "activating" else f"{unit.name} is {unit.active}"
 
 
-def _query(spec: Given) -> Report:
+def _query(spec: MemberSpec) -> Report:
     """Query the member with its service-specific check, or else through the descriptor's endpoints."""
     kind = spec["guard"]["kind"] if spec["guard"] else ""
     if kind in statuses.KINDS:
         report: Report = statuses.get(kind)(spec["guard"], spec["service"])
         return report
-    if spec["probe"] and (reason := member.ask(member.Ready(**spec["probe"]))):
+    if spec["probe"] and (reason := member.probe(member.Ready(**spec["probe"]))):
         return down(reason)
     if spec["leader"]:
-        is_leader = not member.ask(member.Ready(**spec["leader"]))
+        is_leader = not member.probe(member.Ready(**spec["leader"]))
         return Report(role="leader" if is_leader else "follower", leader=is_leader)
     return Report()
 
 
-def _check(spec: Given, units: Sequence[member.Unit]) -> Report:
+def _check(spec: MemberSpec, units: Sequence[member.Unit]) -> Report:
     problems = [unit_problem(unit) for unit in units]
     if problems and problems[0]:
         return down(problems[0])
@@ -97,7 +97,7 @@ def _parallel(checks: Mapping[str, Callable[[], Report]], seconds: float) -> dic
     return dict(reports)
 
 
-def units_of(members: Sequence[Given]) -> dict[str, list[member.Unit]]:
+def units_of(members: Sequence[MemberSpec]) -> dict[str, list[member.Unit]]:
     """Return the units that should run, by service. Raises Failed when systemd does not respond."""
     names = sorted({name for spec in members for name in spec["units"]})
     by_name = {unit.name: unit for unit in member.read_units(names)}
@@ -107,11 +107,11 @@ def units_of(members: Sequence[Given]) -> dict[str, list[member.Unit]]:
     }
 
 
-def check(members: Sequence[Given], seconds: float) -> dict[str, Report]:
+def check(members: Sequence[MemberSpec], seconds: float) -> dict[str, Report]:
     """Return a report for each service that has anything to check. Raises Failed when systemd does not respond."""
     units = units_of(members)
 
-    def checker(spec: Given) -> Callable[[], Report]:
+    def checker(spec: MemberSpec) -> Callable[[], Report]:
         return lambda: _check(spec, units[spec["service"]])
 
     checked = [one for one in members if units[one["service"]] or one["probe"] or one["leader"] or one["guard"]]

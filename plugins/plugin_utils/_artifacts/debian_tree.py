@@ -18,7 +18,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.image import opened
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.image import create_tar
 
 SUITE = "trixie"
 """The newest Debian release on hosts. An nft older than the host's crashes on sets that the host's nft created, and
@@ -26,7 +26,7 @@ kube-proxy and flannel share that network namespace (https://github.com/kubernet
 KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
 MERGED = ("bin", "lib", "lib32", "lib64", "libx32", "sbin")
 """Directories that are symlinks into /usr (https://wiki.debian.org/UsrMerge). Packages may still use these paths."""
-LEFT_OUT = re.compile(r"usr/share/(bash-completion|bug|doc|doc-base|info|lintian|locale|man)/")
+EXCLUDED = re.compile(r"usr/share/(bash-completion|bug|doc|doc-base|info|lintian|locale|man)/")
 _URI = re.compile(r"^'[^']+' (?P<file>\S+\.deb) \d+ ", re.MULTILINE)
 
 
@@ -46,7 +46,7 @@ def sources(uris: Sequence[str]) -> str:
     return "".join(f"{line}\n" for line in lines)
 
 
-def files_of(text: str) -> dict[str, str]:
+def parse_uris(text: str) -> dict[str, str]:
     """Parse the output of `apt-get --print-uris` into {file: name=version}."""
     files = {}
     for file in sorted({match["file"] for match in _URI.finditer(text)}):
@@ -83,7 +83,7 @@ def make(packages: Sequence[str], architecture: str, work: Path, output: Path) -
     apt = ["apt-get", *(word for name, value in settings.items() for word in ("-o", f"{name}={value}"))]
     run([*apt, "update"], proxies=True)
     text = run([*apt, "--print-uris", "-y", "install", *packages]).out
-    files = files_of(text)
+    files = parse_uris(text)
     run(["env", f"--chdir={work}", *apt, "download", *files.values()], proxies=True)
     merge([work / file for file in files], output)
     return dict(package.split("=", 1) for package in files.values())
@@ -98,7 +98,7 @@ def merge(packages: Sequence[Path], output: Path) -> None:
             tarfile.open(fileobj=process.stdout, mode="r|") as source,
         ):
             for entry in source:
-                _take(entries, source, entry)
+                _add_entry(entries, source, entry)
         if process.returncode:
             raise Failed(f"{package.name}: dpkg-deb cannot read the package")
     for name in MERGED:
@@ -106,17 +106,19 @@ def merge(packages: Sequence[Path], output: Path) -> None:
             link = tarfile.TarInfo(name)
             link.type, link.linkname, link.mode = tarfile.SYMTYPE, f"usr/{name}", 0o777
             entries[name] = (link, b"")
-    with opened(output) as target:
+    with create_tar(output) as target:
         for path in sorted(entries):
             entry, content = entries[path]
             target.addfile(entry, io.BytesIO(content))
 
 
-def _take(entries: dict[str, tuple[tarfile.TarInfo, bytes]], source: tarfile.TarFile, entry: tarfile.TarInfo) -> None:
+def _add_entry(
+    entries: dict[str, tuple[tarfile.TarInfo, bytes]], source: tarfile.TarFile, entry: tarfile.TarInfo
+) -> None:
     path = _path(entry.name)
     if entry.issym() and path.removeprefix("usr/") in MERGED:
         return  # a distribution with a merged /usr ships these symlinks itself
-    if not path or LEFT_OUT.match(f"{path}/") or not (entry.isreg() or entry.isdir() or _link(entry)):
+    if not path or EXCLUDED.match(f"{path}/") or not (entry.isreg() or entry.isdir() or _is_link(entry)):
         return
     file = source.extractfile(entry) if entry.isreg() else None
     normalized = tarfile.TarInfo(path)
@@ -125,7 +127,7 @@ def _take(entries: dict[str, tuple[tarfile.TarInfo, bytes]], source: tarfile.Tar
     entries[path] = (normalized, file.read() if file else b"")
 
 
-def _link(entry: tarfile.TarInfo) -> bool:
+def _is_link(entry: tarfile.TarInfo) -> bool:
     return entry.issym() or entry.islnk()
 
 

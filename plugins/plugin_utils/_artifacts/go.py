@@ -20,8 +20,8 @@ from pathlib import Path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import COLLECTION, Artifact, Build
 
-LEAST = (1, 21)
-LIMIT = 4 * 3600.0
+MIN_VERSION = (1, 21)
+BUILD_TIMEOUT = 4 * 3600.0
 """Build timeout in seconds. The longest build takes five minutes on two idle cores."""
 _PARALLEL = re.compile(r"-p=\d+")
 
@@ -29,11 +29,11 @@ _PARALLEL = re.compile(r"-p=\d+")
 def module(build: Build, artifact: Artifact) -> str:
     """Return the go.mod of the temporary module."""
     lines = ["module example.invalid/holdfast", "", f"go {artifact.go}", ""]
-    lines += [f"require {name} {artifact.fill(version)}" for name, version in build.modules.items()]
+    lines += [f"require {name} {artifact.expand(version)}" for name, version in build.modules.items()]
     for name, text in build.replace.items():
-        other, _, version = artifact.fill(text).rpartition("@")
+        other, _, version = artifact.expand(text).rpartition("@")
         lines.append(f"replace {name} => {other or name} {version}")
-    lines += [f"exclude {name} {artifact.fill(version)}" for name, version in build.exclude.items()]
+    lines += [f"exclude {name} {artifact.expand(version)}" for name, version in build.exclude.items()]
     return "\n".join(lines) + "\n"
 
 
@@ -59,7 +59,7 @@ def environment(go: str, architecture: str, given: Mapping[str, str]) -> dict[st
 
 def command(build: Build, artifact: Artifact, packages: Sequence[str], output: str) -> list[str]:
     """Return a `go build` command that dies with its parent. output: a file, or a directory with a trailing slash."""
-    stamps = [f"-X={name}={artifact.fill(text)}" for name, text in build.stamps.items()]
+    stamps = [f"-X={name}={artifact.expand(text)}" for name, text in build.stamps.items()]
     return [
         *[
             "setpriv",
@@ -81,7 +81,7 @@ def command(build: Build, artifact: Artifact, packages: Sequence[str], output: s
     ]
 
 
-def without(source: str, imports: Sequence[str], name: str) -> str:
+def remove_imports(source: str, imports: Sequence[str], name: str) -> str:
     """Remove imports from Go source code. Raises Failed if one of them is not found."""
     for path in imports:
         source, count = re.subn(rf'(?m)^\s*(_ )?"{re.escape(path)}"\n', "", source)
@@ -90,7 +90,7 @@ def without(source: str, imports: Sequence[str], name: str) -> str:
     return source
 
 
-def edited(source: str, changes: Mapping[str, str], name: str) -> str:
+def apply_edits(source: str, changes: Mapping[str, str], name: str) -> str:
     """Replace all occurrences of strings in source code. Raises Failed if one of them is not found."""
     for old, new in changes.items():
         if old not in source:
@@ -99,7 +99,7 @@ def edited(source: str, changes: Mapping[str, str], name: str) -> str:
     return source
 
 
-def ready(go: str) -> str:
+def check_toolchain(go: str) -> str:
     """Check that the pinned Go toolchain is usable, and return its version as `go` reports it, such as go1.26.8.
 
     :raises Failed: the toolchain is unavailable (with installation advice), or the checksum database is disabled.
@@ -108,15 +108,15 @@ def ready(go: str) -> str:
     if binary is None:
         raise Failed(
             f"no `go` in PATH, but building artifacts requires it: install Go {go} from go.dev/dl, or Go "
-            f"{_dotted(LEAST)} or newer (Debian 13: apt-get install golang-go), which downloads {go} automatically "
+            f"{_dotted(MIN_VERSION)} or newer (Debian 13: apt-get install golang-go), which downloads {go} automatically "
             "through the Go module proxy"
         )
     local = run([binary, "env", "GOVERSION"], env={"GOTOOLCHAIN": "local"}).out.strip()
     numbers = tuple(int(number) for number in re.findall(r"\d+", local)[:2])
-    if numbers < LEAST:
+    if numbers < MIN_VERSION:
         raise Failed(
             f"{binary} is {local}, too old to build artifacts: install the required Go {go} from go.dev/dl, or Go "
-            f"{_dotted(LEAST)} or newer, which downloads {go} automatically through the Go module proxy"
+            f"{_dotted(MIN_VERSION)} or newer, which downloads {go} automatically through the Go module proxy"
         )
     try:
         values = run([binary, "env", "GOVERSION", "GOSUMDB"], env={"GOTOOLCHAIN": f"go{go}"}, proxies=True).out.split()
@@ -147,22 +147,22 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
         source = work / program
         shutil.copytree(COLLECTION / package, source)
         _run(command(recipe, artifact, ["."], str(output / program)), source, environ)
-        _told(source, output)
+        _copy_module_files(source, output)
     packages = {program: package for program, package in recipe.programs.items() if program not in local}
     if not packages:
         return
     (work / "go.mod").write_text(module(recipe, artifact), encoding="utf-8")
-    _change(recipe, work, environ)
+    _patch_modules(recipe, work, environ)
     # Go names a binary after its package path, so two packages with the same name would overwrite each other.
     for program, package in _renamed(packages).items():
         _run(command(recipe, artifact, [package], str(output / program)), work, environ)
     rest = [package for program, package in packages.items() if program not in _renamed(packages)]
     if rest:
         _run(command(recipe, artifact, rest, f"{output}/"), work, environ)
-    _told(work, output)
+    _copy_module_files(work, output)
 
 
-def _told(module: Path, output: Path) -> None:
+def _copy_module_files(module: Path, output: Path) -> None:
     """Copy go.mod and go.sum next to the binaries. A module without dependencies has no go.sum."""
     for name in ("go.mod", "go.sum"):
         if (module / name).exists():
@@ -178,7 +178,7 @@ def _renamed(packages: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def _change(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
+def _patch_modules(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
     """Replace dependencies with local copies that are patched according to `omit` and `edit`.
 
     Go's module cache is verified on download, and `go build -overlay` cannot replace files in it.
@@ -198,8 +198,8 @@ def _change(recipe: Build, work: Path, environ: Mapping[str, str]) -> None:
         source = patched[owner] / name.removeprefix(f"{owner}/")
         if not source.is_file():
             raise Failed(f"{name}: no such file in this version of {owner}; fix the lock file")
-        text = without(source.read_text(encoding="utf-8"), recipe.omit.get(name, ()), name)
-        source.write_text(edited(text, recipe.edit.get(name, {}), name), encoding="utf-8")
+        text = remove_imports(source.read_text(encoding="utf-8"), recipe.omit.get(name, ()), name)
+        source.write_text(apply_edits(text, recipe.edit.get(name, {}), name), encoding="utf-8")
     with (work / "go.mod").open("a", encoding="utf-8") as file:
         file.writelines(f"replace {owner} => ./{copy.name}\n" for owner, copy in patched.items())
 
@@ -217,7 +217,7 @@ def _run(argv: Sequence[str], directory: Path, environ: Mapping[str, str]) -> st
         errors="replace",
     ) as process:
         try:
-            out, err = process.communicate(timeout=LIMIT)
+            out, err = process.communicate(timeout=BUILD_TIMEOUT)
         except BaseException:
             process.terminate()
             raise

@@ -21,8 +21,8 @@ from typing import IO
 
 CREATED = "1970-01-01T00:00:00Z"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-PROGRAMS = "usr/local/bin"
-TEMPORARY = "tmp"
+BIN_DIR = "usr/local/bin"
+TMP_DIR = "tmp"
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ class Content:
     base: Path | None = None
 
 
-def opened(target: Path | IO[bytes]) -> tarfile.TarFile:
+def create_tar(target: Path | IO[bytes]) -> tarfile.TarFile:
     """Open an archive for writing, always in GNU format."""
     if isinstance(target, Path):
         return tarfile.open(target, "w", format=tarfile.GNU_FORMAT)
@@ -46,9 +46,9 @@ def opened(target: Path | IO[bytes]) -> tarfile.TarFile:
 
 def archive(programs: Mapping[str, Path], target: Path) -> None:
     """Write the archive from which hosts install binaries."""
-    with opened(target) as output:
+    with create_tar(target) as output:
         for name in sorted(programs):
-            _program(output, name, programs[name])
+            _add_binary(output, name, programs[name])
 
 
 def write(target: Path, content: Content) -> str:
@@ -59,8 +59,8 @@ def write(target: Path, content: Content) -> str:
     layers = [content.base] if content.base else []
     top_layer = target.with_name(f".{target.name}.layer")
     try:
-        with opened(top_layer) as output:
-            _own_layer(output, content)
+        with create_tar(top_layer) as output:
+            _write_top_layer(output, content)
         layers.append(top_layer)
         digests = [sha256(layer) for layer in layers]
         config = _config(content, digests)
@@ -68,9 +68,9 @@ def write(target: Path, content: Content) -> str:
         name = f"{image_id}.json"
         files = [f"{digest}.tar" for digest in digests]
         manifest = [{"Config": name, "RepoTags": [content.reference], "Layers": files}]
-        with opened(target) as output:
-            _text(output, "manifest.json", json.dumps(manifest).encode())
-            _text(output, name, config)
+        with create_tar(target) as output:
+            _add_bytes(output, "manifest.json", json.dumps(manifest).encode())
+            _add_bytes(output, name, config)
             for file, layer in zip(files, layers, strict=True):
                 entry = tarfile.TarInfo(file)
                 entry.size = layer.stat().st_size
@@ -81,22 +81,22 @@ def write(target: Path, content: Content) -> str:
     return f"sha256:{image_id}"
 
 
-def _own_layer(output: tarfile.TarFile, content: Content) -> None:
+def _write_top_layer(output: tarfile.TarFile, content: Content) -> None:
     """Write the binaries, the symlinks and /tmp, with each directory before its contents."""
-    paths: dict[str, Path | str | None] = {f"{PROGRAMS}/{name}": path for name, path in content.programs.items()}
+    paths: dict[str, Path | str | None] = {f"{BIN_DIR}/{name}": path for name, path in content.programs.items()}
     paths |= {path.lstrip("/"): link for path, link in content.links.items()}
-    paths[TEMPORARY] = None
+    paths[TMP_DIR] = None
     for path in list(paths):
         paths |= {str(parent): None for parent in PurePosixPath(path).parents if str(parent) != "."}
     for path in sorted(paths):
         target = paths[path]
         if isinstance(target, Path):
-            _program(output, path, target)
+            _add_binary(output, path, target)
             continue
         entry = tarfile.TarInfo(path)
         entry.type = tarfile.DIRTYPE if target is None else tarfile.SYMTYPE
         entry.linkname = target or ""
-        entry.mode = 0o1777 if path == TEMPORARY else 0o755 if target is None else 0o777
+        entry.mode = 0o1777 if path == TMP_DIR else 0o755 if target is None else 0o777
         output.addfile(entry)
 
 
@@ -114,14 +114,14 @@ def _config(content: Content, digests: Sequence[str]) -> bytes:
     ).encode()
 
 
-def _program(output: tarfile.TarFile, name: str, path: Path) -> None:
+def _add_binary(output: tarfile.TarFile, name: str, path: Path) -> None:
     entry = tarfile.TarInfo(name)
     entry.size, entry.mode = path.stat().st_size, 0o755
     with path.open("rb") as source:
         output.addfile(entry, source)
 
 
-def _text(output: tarfile.TarFile, name: str, content: bytes) -> None:
+def _add_bytes(output: tarfile.TarFile, name: str, content: bytes) -> None:
     entry = tarfile.TarInfo(name)
     entry.size, entry.mode = len(content), 0o644
     output.addfile(entry, io.BytesIO(content))

@@ -21,7 +21,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     Problem,
     nearest,
     read,
-    structure,
+    schema_problems,
 )
 
 COLLECTION = Path(__file__).resolve().parents[3]
@@ -55,7 +55,7 @@ class Build:
     sha256: Mapping[str, str]
     edit: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
-    def own(self) -> list[str]:
+    def local_packages(self) -> list[str]:
         """Return the source directories of the binaries that are part of this collection."""
         return sorted(package for package in self.programs.values() if package.startswith("./"))
 
@@ -89,7 +89,7 @@ class Artifact:
     build: Build | None
     images: Sequence[Image]
 
-    def fill(self, text: str, architecture: str = "", program: str = "") -> str:
+    def expand(self, text: str, architecture: str = "", program: str = "") -> str:
         """Expand {version}, {major}, {minor}, {architecture} and {program}."""
         major, minor = [*self.version.split("."), "0"][:2]
         return text.format(version=self.version, major=major, minor=minor, architecture=architecture, program=program)
@@ -110,7 +110,7 @@ class Artifact:
             "source": source,
         }
         if source == "build":
-            parts |= {"go": self.go, "build": self._depends_on()}
+            parts |= {"go": self.go, "build": self._build_inputs()}
         else:
             parts |= {"release": vars(self.release) if self.release else None, "install": self.install}
         if kind in ("install", "files"):
@@ -126,12 +126,12 @@ class Artifact:
             raise LookupError(f"{self.name} has no build recipe")
         return self.build
 
-    def _depends_on(self) -> dict[str, Any]:
+    def _build_inputs(self) -> dict[str, Any]:
         """Return the inputs of a build, which exclude the expected checksum."""
         build = self.recipe()
         files = [
             file.relative_to(COLLECTION)
-            for package in build.own()
+            for package in build.local_packages()
             for file in sorted((COLLECTION / package).rglob("*"))
             if file.is_file()
         ]
@@ -153,7 +153,7 @@ class Lock:
     go: str
     artifacts: Mapping[str, Artifact]
 
-    def chosen(self, names: Iterable[str]) -> list[Artifact]:
+    def select(self, names: Iterable[str]) -> list[Artifact]:
         """Return the named artifacts, or all artifacts if no names are passed.
 
         :raises InvalidError: an unknown name.
@@ -192,12 +192,12 @@ def load(file: Path | str | None = None) -> Lock:
     """
     path = Path(file or LOCK)
     document = read(path, path.name)
-    problems = structure(document, "artifacts", path.name)
+    problems = schema_problems(document, "artifacts", path.name)
     if not problems:
         problems = [
             problem
             for name, entry in document["artifacts"].items()
-            for problem in _judge(path.name, f"artifacts.{name}", entry)
+            for problem in _validate(path.name, f"artifacts.{name}", entry)
         ]
     if problems:
         raise InvalidError(problems)
@@ -205,7 +205,7 @@ def load(file: Path | str | None = None) -> Lock:
     return Lock(path.name, document["go"], artifacts)
 
 
-def _judge(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
+def _validate(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
     """Yield the problems that the schema cannot detect."""
     build, release = entry.get("build"), entry.get("release")
     if not build and not release:
@@ -215,15 +215,15 @@ def _judge(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
     if release and "install" not in entry:
         yield Problem(file, f"{key}.install", None, "missing", "list the release's binaries to install on hosts")
     if build:
-        yield from _judge_build(file, key, entry)
-    for key_path, text in _texts(key, entry):
+        yield from _validate_build(file, key, entry)
+    for key_path, text in _templates(key, entry):
         unknown = {name for _, name, _, _ in _fields(text) if name is not None} - FIELDS
         if unknown:
             reason = f"{{{sorted(unknown)[0]}}} is not a valid placeholder"
             yield Problem(file, key_path, text, reason, f"valid placeholders: {', '.join(sorted(FIELDS))}")
 
 
-def _judge_build(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
+def _validate_build(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
     programs, modules = entry["build"]["programs"], entry["build"].get("modules", {})
     required = {f"{key}.install": entry.get("install", [])}
     for name, image in entry.get("images", {}).items():
@@ -252,7 +252,7 @@ def _fields(text: str) -> list[tuple[str, str | None, str | None, str | None]]:
         return [("", "a brace", "", "")]
 
 
-def _texts(key: str, entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _templates(key: str, entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the strings that may contain placeholders, with their keys."""
     for part, names in {"release": ("url", "checksum", "member")}.items():
         for name in names:
@@ -292,7 +292,7 @@ def _artifact(name: str, entry: Mapping[str, Any], go: str) -> Artifact:
     images = [
         Image(
             name=image,
-            reference=artifact.fill(spec["reference"]),
+            reference=artifact.expand(spec["reference"]),
             digest=spec.get("digest", ""),
             programs=spec.get("programs", [image]),
             entrypoint=spec.get("entrypoint", [f"/usr/local/bin/{spec.get('programs', [image])[0]}"]),

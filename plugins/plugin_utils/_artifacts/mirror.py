@@ -36,18 +36,18 @@ BASE = "base.tar"
 WORK = ".work"
 #: Files that a build writes next to its binaries.
 PROVENANCE = ("go.mod", "go.sum", RECORD)
-Say = Callable[[str], None]
+ProgressCallback = Callable[[str], None]
 
 
 @dataclass(frozen=True)
-class Made:
+class Entry:
     """A mirror subdirectory and its record."""
 
     directory: Path
     record: Mapping[str, Any]
 
 
-def default(named: str | None = None) -> Path:
+def resolve_directory(named: str | None = None) -> Path:
     """Return the mirror directory: the argument, HOLDFAST_MIRROR, or the user's cache directory."""
     if named:
         return Path(named)
@@ -65,9 +65,9 @@ class Mirror:
     directory: Path
     architecture: str
     source: str
-    say: Say = print
+    say: ProgressCallback = print
 
-    def place(self, artifact: Artifact, kind: str = "files") -> Path:
+    def directory_for(self, artifact: Artifact, kind: str = "files") -> Path:
         """Return an artifact's directory. kind: `files` for the archives, or `build` for their input binaries."""
         stem = f"{artifact.name}-{artifact.version}-{self.architecture}"
         key = artifact.key(kind, self.architecture, self.source)
@@ -78,7 +78,7 @@ class Mirror:
         return [
             artifact.name
             for artifact in artifacts
-            if self.source in artifact.sources() and _read(self.place(artifact)) is None
+            if self.source in artifact.sources() and _read(self.directory_for(artifact)) is None
         ]
 
     def fill(self, artifacts: Iterable[Artifact]) -> None:
@@ -91,39 +91,41 @@ class Mirror:
             started, title = time.monotonic(), f"{artifact.name} {artifact.version}"
             if self.source not in artifact.sources():
                 self.say(f"{title}: upstream publishes only images, which hosts pull")
-            elif self._made(self.place(artifact), partial(self._files, artifact)):
+            elif self._create_once(self.directory_for(artifact), partial(self._create_archives, artifact)):
                 self.say(f"{title}: done in {time.monotonic() - started:.1f} s")
             else:
                 self.say(f"{title}: already in the mirror")
 
-    def listed(self, artifacts: Iterable[Artifact]) -> list[dict[str, str]]:
+    def list_downloads(self, artifacts: Iterable[Artifact]) -> list[dict[str, str]]:
         """List a site's downloads for these artifacts as {artifact, version, url, sum}.
 
         `sum` is `sha256:...` if the lock file or the mirror has the checksum, and otherwise the checksum's source.
         """
-        rows = self._released if self.source == "release" else self._built
+        rows = self._release_rows if self.source == "release" else self._build_rows
         return [
             {"artifact": artifact.name, "version": artifact.version, "url": url, "sum": text}
             for artifact in artifacts
             for url, text in rows(artifact)
         ]
 
-    def _released(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
+    def _release_rows(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
         if artifact.release:
             for download in release.downloads(artifact, self.architecture):
                 yield download.url, f"sha256:{download.sha256}" if download.sha256 else download.checksum
         for image in artifact.images:
             yield image.reference, "the registry's digest"
 
-    def _built(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
+    def _build_rows(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
         if artifact.build is None:
             return
-        record = _read(self.place(artifact))
-        expected = artifact.build.sha256.get(self.architecture) or (total(record["programs"]) if record else "")
+        record = _read(self.directory_for(artifact))
+        expected = artifact.build.sha256.get(self.architecture) or (
+            combined_checksum(record["programs"]) if record else ""
+        )
         built = f"built sha256:{expected}" if expected else "not built yet"
         for name, version in artifact.build.modules.items():
-            yield f"go module {name}@{artifact.fill(version)}", f"checksum database; {built}"
-        for package in artifact.build.own():
+            yield f"go module {name}@{artifact.expand(version)}", f"checksum database; {built}"
+        for package in artifact.build.local_packages():
             yield f"this collection and the dependencies in {package}/go.mod", f"checksum database; {built}"
         for image in artifact.images:
             newest = dict.fromkeys(image.packages, "newest")
@@ -131,7 +133,7 @@ class Mirror:
             for name, version in packages.items():
                 yield f"debian package {name}={version}", "apt's signed indexes"
 
-    def _made(self, target: Path, make: Callable[[Path], Mapping[str, Any]]) -> bool:
+    def _create_once(self, target: Path, make: Callable[[Path], Mapping[str, Any]]) -> bool:
         """Create a directory unless it exists. Of several concurrent runs, one creates it and the others wait."""
         if _read(target) is not None:
             return False
@@ -166,16 +168,16 @@ class Mirror:
                 fcntl.flock(handle, fcntl.LOCK_EX)
             yield
 
-    def _files(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
+    def _create_archives(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
         """Create an artifact's archives for hosts."""
-        programs = self.place(artifact, "build")
-        self._made(programs, partial(self._programs, artifact))
+        programs = self.directory_for(artifact, "build")
+        self._create_once(programs, partial(self._create_binaries, artifact))
         record = {
             "name": artifact.name,
             "version": artifact.version,
             "architecture": self.architecture,
             "source": self.source,
-            **_record(programs),
+            **_require_record(programs),
             "archive": None,
             "images": {},
         }
@@ -183,7 +185,7 @@ class Mirror:
             archive = staging / f"{artifact.name}.tar"
             artifacts_image.archive({program: programs / program for program in artifact.install}, archive)
             record["archive"] = {
-                **_described(archive),
+                **_file_metadata(archive),
                 "programs": list(artifact.install),
                 "directory": artifact.directory,
             }
@@ -203,11 +205,11 @@ class Mirror:
                 "id": artifacts_image.write(file, content),
                 "reference": image.reference,
                 "packages": base.record["packages"] if base else {},
-                **_described(file),
+                **_file_metadata(file),
             }
         return record
 
-    def _base(self, packages: Iterable[str]) -> Made:
+    def _base(self, packages: Iterable[str]) -> Entry:
         """Return the root filesystem with these packages, built once and shared by all images that use them."""
         names, suite = sorted(packages), debian_tree.SUITE
         key = hashlib.sha256(" ".join([suite, *names]).encode()).hexdigest()[:12]
@@ -221,10 +223,10 @@ class Mirror:
             shutil.rmtree(work)
             return {"packages": versions}
 
-        self._made(target, make)
-        return Made(target, _record(target))
+        self._create_once(target, make)
+        return Entry(target, _require_record(target))
 
-    def _programs(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
+    def _create_binaries(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
         """Download or build an artifact's binaries, and verify their checksums and architecture."""
         work, title, built = staging / WORK, f"{artifact.name} {artifact.version}", None
         work.mkdir()
@@ -232,7 +234,7 @@ class Mirror:
             self.say(f"{title}: downloading the upstream release")
             release.fetch(artifact, self.architecture, work, staging)
         else:
-            built = go.ready(artifact.go)
+            built = go.check_toolchain(artifact.go)
             self.say(f"{title}: building with {built}")
             go.build(artifact, self.architecture, work, staging)
         shutil.rmtree(work)
@@ -244,9 +246,9 @@ class Mirror:
             if actual != self.architecture:
                 raise Failed(f"{artifact.name}: {staging / name} is built for {actual}, expected {self.architecture}")
         expected = artifact.build.sha256.get(self.architecture) if artifact.build and built else None
-        if expected and expected != total(programs):
+        if expected and expected != combined_checksum(programs):
             raise Failed(
-                f"{artifact.name}: the binaries built with {built} have checksum {total(programs)}, but the lock file "
+                f"{artifact.name}: the binaries built with {built} have checksum {combined_checksum(programs)}, but the lock file "
                 f"expects {expected}: the sources differ from the pinned ones, or the lock file's checksum is for "
                 "another version"
             )
@@ -269,7 +271,7 @@ def offers(directory: Path, artifacts: Iterable[Artifact], url: str) -> tuple[li
             candidates = by_architecture.setdefault(architecture, [])
             for source in artifact.sources():
                 offer: dict[str, Any] = {"key": artifact.key("install", architecture, source)}
-                entry_dir = Mirror(directory, architecture, source).place(artifact)
+                entry_dir = Mirror(directory, architecture, source).directory_for(artifact)
                 record = _read(entry_dir)
                 if record is not None:
                     archive = record["archive"]
@@ -293,7 +295,7 @@ def images(
     for artifact, image in selected:
         by_architecture = {}
         for architecture in ARCHITECTURES:
-            entry_dir = Mirror(directory, architecture, "build").place(artifact) if artifact.build else None
+            entry_dir = Mirror(directory, architecture, "build").directory_for(artifact) if artifact.build else None
             record = _read(entry_dir) if entry_dir else None
             if entry_dir is None or record is None:
                 continue
@@ -307,7 +309,7 @@ def images(
     return payload, files
 
 
-def total(programs: Mapping[str, str]) -> str:
+def combined_checksum(programs: Mapping[str, str]) -> str:
     """Return the combined checksum of several binaries: the SHA-256 of their sha256sum output, sorted by name."""
     text = "".join(f"{programs[name]}  {name}\n" for name in sorted(programs))
     return hashlib.sha256(text.encode()).hexdigest()
@@ -321,12 +323,12 @@ def _read(directory: Path) -> dict[str, Any] | None:
     return record
 
 
-def _record(directory: Path) -> dict[str, Any]:
+def _require_record(directory: Path) -> dict[str, Any]:
     record = _read(directory)
     if record is None:
         raise Failed(f"{directory}: was deleted while in use; rerun the command")
     return record
 
 
-def _described(file: Path) -> dict[str, Any]:
+def _file_metadata(file: Path) -> dict[str, Any]:
     return {"file": file.name, "sha256": artifacts_image.sha256(file), "size": file.stat().st_size}

@@ -43,14 +43,14 @@ def downloads(artifact: Artifact, architecture: str) -> list[Download]:
     by_url: dict[str, Download] = {}
     for binary in artifact.install:
         url, checksum, member = (
-            artifact.fill(text, architecture, binary) for text in (release.url, release.checksum, release.member)
+            artifact.expand(text, architecture, binary) for text in (release.url, release.checksum, release.member)
         )
         pinned = release.sha256.get(_name(url), "")
         by_url.setdefault(url, Download(url, checksum, pinned, {})).programs[binary] = member
     return list(by_url.values())
 
 
-def sum_of(text: str, name: str) -> str:
+def parse_checksum(text: str, name: str) -> str:
     """Return a file's SHA-256 from an upstream checksum file: `<checksum>  <name>` lines, or a single checksum.
 
     :raises Failed: there is no checksum for the file, or more than one.
@@ -73,7 +73,7 @@ def fetch(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
     :raises Failed: a download failed, does not match its checksum, or is missing a binary.
     """
     for download in downloads(artifact, architecture):
-        expected = download.sha256 or sum_of(_text(download.checksum), _name(download.url))
+        expected = download.sha256 or parse_checksum(_read_text(download.checksum), _name(download.url))
         file = work / _name(download.url)
         actual = _save(download.url, file)
         if actual != expected:
@@ -107,21 +107,21 @@ def _extract(archive: Path, member: str, target: Path) -> None:
         raise Failed(f"{archive.name}: {member}: {error}") from None
 
 
-def _text(url: str) -> str:
-    with _opened(url) as response:
+def _read_text(url: str) -> str:
+    with _open_url(url) as response:
         return str(response.read(1 << 20).decode("utf-8", "replace"))
 
 
 def _save(url: str, target: Path) -> str:
     digest = hashlib.sha256()
-    with _opened(url) as response, target.open("wb") as output:
+    with _open_url(url) as response, target.open("wb") as output:
         while block := response.read(1 << 20):
             digest.update(block)
             output.write(block)
     return digest.hexdigest()
 
 
-def _opened(url: str) -> http.client.HTTPResponse:
+def _open_url(url: str) -> http.client.HTTPResponse:
     try:
         response: http.client.HTTPResponse = _OPENER.open(url, timeout=TIMEOUT)
     except (urllib.error.URLError, OSError) as error:

@@ -12,7 +12,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
 
 
-def together(
+def combined_packages(
     services: Sequence[Service], seen: Mapping[str, Any], variables: Mapping[str, Any], templar: Any, loader: Any
 ) -> dict[str, Any]:
     """Return `names` and `before` for the module `packages`: `__<service>_packages` and `__<service>_before_packages`.

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.judge import EFFECTS, Row
+from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.findings import EFFECTS, Row
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 
 HEAD = ("effect", "hosts", "finding and remedy")
 #: Maximum number of host names shown next to a finding. Longer lists go on a line below it.
-BESIDE = 3
+MAX_INLINE_HOSTS = 3
 
 
 def lines(found: Mapping[str, Sequence[Row]]) -> list[str]:
@@ -23,7 +23,7 @@ def lines(found: Mapping[str, Sequence[Row]]) -> list[str]:
             hosts.setdefault((row.effect, row.what, row.way), []).append(host)
     cells = [HEAD]
     for (effect, finding, remedy), names in sorted(hosts.items(), key=lambda item: EFFECTS.index(item[0][0])):
-        everywhere, many = len(names) == len(found) > 1, len(names) > BESIDE
+        everywhere, many = len(names) == len(found) > 1, len(names) > MAX_INLINE_HOSTS
         where = "all hosts" if everywhere else f"{len(names)} hosts" if many else ", ".join(names)
         cells.append((effect, where, finding))
         cells += [("", "", f"on {', '.join(names)}")] if many and not everywhere else []

@@ -18,7 +18,7 @@ from typing import Any
 
 PARTS = Path(__file__).parent / "parts"
 #: Labels other than `host` that identify where a series comes from.
-PLACES = ("instance", "zone")
+LOCATION_LABELS = ("instance", "zone")
 
 
 def page(
@@ -35,7 +35,9 @@ def page(
         "dashboards": [
             {
                 **dashboard,
-                "panels": [_drawn(panel, answered["answers"][panel["query"]], zones) for panel in dashboard["panels"]],
+                "panels": [
+                    _panel_data(panel, answered["answers"][panel["query"]], zones) for panel in dashboard["panels"]
+                ],
             }
             for dashboard in dashboards
         ],
@@ -63,10 +65,10 @@ def _part(name: str) -> str:
     return (PARTS / name).read_text(encoding="utf-8")
 
 
-def _drawn(panel: Mapping[str, Any], result: Mapping[str, Any], zones: Mapping[str, str]) -> dict[str, Any]:
+def _panel_data(panel: Mapping[str, Any], result: Mapping[str, Any], zones: Mapping[str, str]) -> dict[str, Any]:
     """Return a panel with its chart lines, each {name, zone, values}."""
     series = result["series"]
-    names = named([item["labels"] for item in series])
+    names = legend_names([item["labels"] for item in series])
     lines = [
         {
             "name": name,
@@ -79,10 +81,10 @@ def _drawn(panel: Mapping[str, Any], result: Mapping[str, Any], zones: Mapping[s
     return {**panel, "lines": lines, "more": result["more"], "problem": result["problem"]}
 
 
-def named(labels: Sequence[Mapping[str, str]]) -> list[str]:
+def legend_names(labels: Sequence[Mapping[str, str]]) -> list[str]:
     """Name each line by the labels that distinguish it. `host`, if present, replaces the other location labels."""
     keys = list(dict.fromkeys(key for label_set in labels for key in label_set))
     if "host" in keys:
-        keys = ["host", *(key for key in keys if key not in ("host", *PLACES))]
+        keys = ["host", *(key for key in keys if key not in ("host", *LOCATION_LABELS))]
     distinguishing = [key for key in keys if len({label_set.get(key) for label_set in labels}) > 1] or keys
     return [" ".join(filter(None, (label_set.get(key, "") for key in distinguishing))) for label_set in labels]

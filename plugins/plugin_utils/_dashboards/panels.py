@@ -9,7 +9,11 @@ from collections.abc import Iterable
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read, structure
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
+    InvalidError,
+    read,
+    schema_problems,
+)
 
 #: Dashboard files, next to the descriptor.
 FILES = ("meta/dashboard.yml", "meta/dashboard.yaml")
@@ -31,7 +35,7 @@ def dashboards(services: Iterable[Service]) -> list[dict[str, Any]]:
         if file is None:
             continue
         document = read(file)
-        if problems := structure(document, "dashboard", str(file)):
+        if problems := schema_problems(document, "dashboard", str(file)):
             raise InvalidError(problems)
         prefix = "" if service.scrapes else f"{document['title']}: "
         panels = [{key: value for key, value in panel.items() if key != "site"} for panel in document["panels"]]

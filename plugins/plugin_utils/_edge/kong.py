@@ -16,20 +16,20 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import behind, hidden
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.hidden import Hidden
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import backends, redaction
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.redaction import Hidden
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation, users
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, structure
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, schema_problems
 
 #: The interval and the timeout of active health checks, in seconds.
-INTERVAL, PATIENCE = 2, 2
+INTERVAL, TIMEOUT = 2, 2
 #: Healthy statuses for a probe path, including a login challenge, and for `/`, which only shows that a target is up.
-SERVES = [200, 302, 401]
-ANSWERS = [200, 204, 301, 302, 303, 307, 308, 400, 401, 403, 404, 405, 500]
+HEALTHY_STATUSES = [200, 302, 401]
+ALIVE_STATUSES = [200, 204, 301, 302, 303, 307, 308, 400, 401, 403, 404, 405, 500]
 #: By consumer key: Kong's credential list, and the names of its user and password fields.
-PAIRS = {
+CREDENTIAL_FIELDS = {
     "basic": ("basicauth_credentials", "username", "password"),
     "hmac": ("hmacauth_credentials", "username", "secret"),
     "jwt": ("jwt_secrets", "key", "secret"),
@@ -39,8 +39,8 @@ _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE--
 _DERIVED = ("name", "host", "protocol", "url")
 
 
-def configuration(
-    variables: Mapping[str, Any], context: Known, read: Callable[[str], Secret], roots: str
+def build_entities(
+    variables: Mapping[str, Any], context: SiteContext, read: Callable[[str], Secret], roots: str
 ) -> dict[str, list[dict[str, Any]]]:
     """Return all entities, grouped by Kong's entity kinds, with credentials marked as `Hidden`.
 
@@ -50,15 +50,15 @@ def configuration(
     :raises InvalidError: the variables are invalid.
     """
     variables = _string_keys(variables)
-    if problems := structure(variables, "kong", "kong"):
+    if problems := schema_problems(variables, "kong", "kong"):
         raise InvalidError(problems)
-    ca_certificates = [{"id": _identity(text), "cert": f"{text}\n"} for text in _CERTIFICATE.findall(roots)]
+    ca_certificates = [{"id": _stable_id(text), "cert": f"{text}\n"} for text in _CERTIFICATE.findall(roots)]
     trust = {"tls_verify": True, "tls_verify_depth": 3, "ca_certificates": [item["id"] for item in ca_certificates]}
     services, upstreams = [], []
     for name, item in sorted(variables["kong_services"].items()):
         for key in sorted(item.keys() & set(_DERIVED)):
             fix = "remove it: it is derived from the service's name and from `service` or `to`"
-            raise behind.refused(f"kong_services.{name}.{key}", None, "the role sets this itself", fix)
+            raise backends.invalid_value(f"kong_services.{name}.{key}", None, "the role sets this itself", fix)
         upstream, server = _upstream(name, item, context)
         upstreams.append(upstream)
         routes = item.get("routes") or {name: {"hosts": [f"{name}.{context.domain}" if context.domain else name]}}
@@ -75,17 +75,17 @@ def configuration(
             }
         )
     consumers = [_consumer(name, item, read) for name, item in sorted(variables["kong_consumers"].items())]
-    _distinct(consumers)
+    _check_unique_keys(consumers)
     return {
         "services": services,
         "upstreams": upstreams,
         "consumers": consumers,
         "certificates": [
-            {"id": _identity(name), "cert": item["certificate"], "key": Hidden(item["key"])}
+            {"id": _stable_id(name), "cert": item["certificate"], "key": Hidden(item["key"])}
             for name, item in sorted(variables["kong_certificates"].items())
         ],
         "snis": [
-            {"name": sni, "certificate": {"id": _identity(name)}}
+            {"name": sni, "certificate": {"id": _stable_id(name)}}
             for name, item in sorted(variables["kong_certificates"].items())
             for sni in item["names"]
         ],
@@ -104,7 +104,7 @@ def _string_keys(value: Any) -> Any:
     }
 
 
-def _identity(name: str) -> str:
+def _stable_id(name: str) -> str:
     """Return a deterministic Kong ID for a certificate."""
     return str(uuid.uuid5(uuid.NAMESPACE_OID, name))
 
@@ -112,23 +112,27 @@ def _identity(name: str) -> str:
 def _plugins(entity: Mapping[str, Any]) -> dict[str, Any]:
     """Return the plugins of an entity. Strings in their settings are secret, except plain words such as `local`."""
     plugins = entity.get("plugins") or {}
-    return {"plugins": [{"name": name, "config": hidden.settings(config)} for name, config in sorted(plugins.items())]}
+    return {
+        "plugins": [
+            {"name": name, "config": redaction.mark_settings(config)} for name, config in sorted(plugins.items())
+        ]
+    }
 
 
-def _upstream(name: str, spec: Mapping[str, Any], context: Known) -> tuple[dict[str, Any], dict[str, Any]]:
+def _upstream(name: str, spec: Mapping[str, Any], context: SiteContext) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return a Kong upstream with its targets and health checks, and the resolved backends."""
     key, path = f"kong_services.{name}", ""
     if "service" in spec:
-        port, server = behind.service(spec, key, context)
+        port, server = backends.resolve_service(spec, key, context)
         probe = context.catalogue.service(spec["service"]).probe
         path = probe.path if probe and probe.port == port else ""
     else:
-        server = behind.servers(spec["to"], key)
+        server = backends.parse_servers(spec["to"], key)
     weights = spec["to"].values() if isinstance(spec.get("to"), Mapping) else [100] * len(server["servers"])
     upstream = {
         "name": name,
         **({"host_header": server["server_name"]} if server["server_name"] else {}),
-        "healthchecks": _health(server, path),
+        "healthchecks": _health_checks(server, path),
         "targets": [
             {"target": target, "weight": weight} for target, weight in zip(server["servers"], weights, strict=True)
         ],
@@ -136,7 +140,7 @@ def _upstream(name: str, spec: Mapping[str, Any], context: Known) -> tuple[dict[
     return merge_hash(upstream, dict(spec.get("upstream") or {})), server
 
 
-def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
+def _health_checks(server: Mapping[str, Any], path: str) -> dict[str, Any]:
     """Return the health checks of an upstream.
 
     Only active checks are used. Passive checks are off, because one bad request, retried on every target, would mark
@@ -149,8 +153,12 @@ def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
         "active": {
             "type": server["scheme"],
             "http_path": path or "/",
-            "timeout": PATIENCE,
-            "healthy": {"interval": INTERVAL, "successes": 1, "http_statuses": SERVES if path else ANSWERS},
+            "timeout": TIMEOUT,
+            "healthy": {
+                "interval": INTERVAL,
+                "successes": 1,
+                "http_statuses": HEALTHY_STATUSES if path else ALIVE_STATUSES,
+            },
             "unhealthy": {"interval": INTERVAL, "tcp_failures": 1, "timeouts": 1, "http_failures": 2 if path else 0},
             **tls,
         },
@@ -161,18 +169,20 @@ def _health(server: Mapping[str, Any], path: str) -> dict[str, Any]:
 def _consumer(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
     """Return a consumer with all currently valid credentials: two of each during a rotation."""
     where = f"kong_consumers.{name}"
-    consumer = {key: value for key, value in spec.items() if key not in ("key", "groups", "plugins", *PAIRS)}
-    for kind in sorted(consumer.keys() & hidden.SECRETS.keys()):
+    consumer = {
+        key: value for key, value in spec.items() if key not in ("key", "groups", "plugins", *CREDENTIAL_FIELDS)
+    }
+    for kind in sorted(consumer.keys() & redaction.SECRET_FIELDS.keys()):
         if not isinstance(consumer[kind], list) or not all(isinstance(item, Mapping) for item in consumer[kind]):
-            raise behind.refused(f"{where}.{kind}", None, "must be a list of mappings", "use Kong's own format")
-        consumer[kind] = [hidden.fields(kind, item) for item in consumer[kind]]
+            raise backends.invalid_value(f"{where}.{kind}", None, "must be a list of mappings", "use Kong's own format")
+        consumer[kind] = [redaction.mark_fields(kind, item) for item in consumer[kind]]
     acls = {group: {"group": group} for group in spec.get("groups", ())}
     acls |= {item["group"]: dict(item) for item in spec.get("acls", ())}
     consumer |= {"username": name, "acls": list(acls.values()), **_plugins(spec)}
     if "key" in spec:
         values = rotation.passwords(read(spec["key"]))
         consumer.setdefault("keyauth_credentials", []).extend({"key": Hidden(value)} for value in values)
-    for kind, (credentials, user, password) in PAIRS.items():
+    for kind, (credentials, user, password) in CREDENTIAL_FIELDS.items():
         if kind in spec:
             accounts = users.accounts(where, "Kong", {}, spec[kind], read(spec[kind]))
             consumer.setdefault(credentials, []).extend(
@@ -181,7 +191,7 @@ def _consumer(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret])
     return consumer
 
 
-def _distinct(consumers: Iterable[Mapping[str, Any]]) -> None:
+def _check_unique_keys(consumers: Iterable[Mapping[str, Any]]) -> None:
     """Reject an API key that several consumers share."""
     owners: dict[str, str] = {}
     for consumer in consumers:
@@ -189,10 +199,12 @@ def _distinct(consumers: Iterable[Mapping[str, Any]]) -> None:
             other = owners.setdefault(credential.get("key") or consumer["username"], consumer["username"])
             if other != consumer["username"]:
                 where = f"kong_consumers.{consumer['username']}.key"
-                raise behind.refused(where, None, f"{other} uses the same key", "use a separate secret per consumer")
+                raise backends.invalid_value(
+                    where, None, f"{other} uses the same key", "use a separate secret per consumer"
+                )
 
 
-def names(entities: Mapping[str, Any]) -> list[str]:
+def certificate_names(entities: Mapping[str, Any]) -> list[str]:
     """Return the route hosts that no custom certificate covers."""
     custom_names = {sni["name"] for sni in entities["snis"]}
     routes = [
@@ -207,7 +219,7 @@ def names(entities: Mapping[str, Any]) -> list[str]:
     )
 
 
-def text(entities: Mapping[str, Any]) -> str:
+def serialize(entities: Mapping[str, Any]) -> str:
     """Serialize the configuration for Kong as JSON, with each secret on its own line.
 
     Masking of error messages that quote the file works line by line.
@@ -232,7 +244,7 @@ def text(entities: Mapping[str, Any]) -> str:
     )
 
 
-def shown(entities: Mapping[str, Any]) -> str:
+def serialize_redacted(entities: Mapping[str, Any]) -> str:
     """Serialize the configuration for display, with secrets redacted."""
 
     def redact(value: Any) -> Any:

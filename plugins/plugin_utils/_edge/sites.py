@@ -10,14 +10,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import behind, nginx
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known, refused
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import backends as behind
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import nginx
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext, invalid_value
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver, dns_name
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import shaped
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
-    UnfitError,
-    structure,
+    InvalidValueError,
+    schema_problems,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.quantities import converted
 
@@ -59,18 +60,20 @@ class Settings:
     resolver: Resolver = field(default_factory=Resolver)
 
 
-def resolved(declared: Mapping[str, Any], context: Known, settings: Settings | None = None) -> dict[str, Any]:
+def resolve_sites(
+    declared: Mapping[str, Any], context: SiteContext, settings: Settings | None = None
+) -> dict[str, Any]:
     """Return the data for the nginx.conf template. The `edge_sites` lookup documents the keys.
 
     :raises InvalidError: the sites or settings are invalid.
     """
     settings = settings or Settings()
-    declared = {str(name): _normalized(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
-    if problems := structure(declared, "edge", VARIABLE):
+    declared = {str(name): _normalize(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
+    if problems := schema_problems(declared, "edge", VARIABLE):
         raise InvalidError(problems)
     inherited = {
-        "headers": nginx.headers(settings.headers, "nginx_headers"),
-        "request_headers": nginx.headers(REQUEST_HEADERS, ""),
+        "headers": nginx.parse_headers(settings.headers, "nginx_headers"),
+        "request_headers": nginx.parse_headers(REQUEST_HEADERS, ""),
     }
     upstreams: dict[str, dict[str, Any]] = {}
     sites = []
@@ -80,7 +83,7 @@ def resolved(declared: Mapping[str, Any], context: Known, settings: Settings | N
         for path, spec in site["paths"].items():
             key, upstream = f"{VARIABLE}.{name}.paths.{path}", ""
             if "service" in spec:
-                port, servers = behind.service(spec, key, context)
+                port, servers = behind.resolve_service(spec, key, context)
                 upstream = f"{spec['service']}-{port}"
                 upstreams[upstream] = servers
             elif "to" in spec:
@@ -89,22 +92,22 @@ def resolved(declared: Mapping[str, Any], context: Known, settings: Settings | N
             paths.append({**_location(path, spec, key), **_block(spec, key, site_headers)[0], "upstream": upstream})
         names = site.get("names") or [f"{name}.{context.domain}" if context.domain else name]
         sites.append({"name": name, "names": names, "own": "certificate" in site, "paths": paths, **block})
-    _distinct(sites)
+    _check_unique_names(sites)
     blocks = [block for site in declared.values() for block in (site, *site["paths"].values())]
     request_header_names = [name for block in blocks for name in block.get("request_headers", ())]
     return {
         "sites": sites,
         "upstreams": upstreams,
         **{kind: list(item.values()) for kind, item in inherited.items()},
-        "directives": nginx.directives(settings.directives, "nginx_directives"),
-        "trusted_proxies": behind.networks(settings.trusted_proxies, "nginx_trusted_proxies"),
+        "directives": nginx.parse_directives(settings.directives, "nginx_directives"),
+        "trusted_proxies": behind.parse_networks(settings.trusted_proxies, "nginx_trusted_proxies"),
         "resolvers": list(settings.resolver.servers),
         "dns_names": [name for item in upstreams.values() if (name := dns_name(item["servers"]))],
         "secret": any(re.search("auth|key|pass|secret|token", name.lower()) for name in request_header_names),
     }
 
 
-def _normalized(site: Any, key: str) -> Any:
+def _normalize(site: Any, key: str) -> Any:
     """Convert "yes", "20", "5m" and single items to their types. The schema reports everything else."""
     if not isinstance(site, Mapping) or not isinstance(site.get("paths"), Mapping):
         return site
@@ -116,7 +119,7 @@ def _normalized(site: Any, key: str) -> Any:
     for path, spec in site["paths"].items():
         where = f"{key}.paths.{path}"
         result["paths"][path] = (
-            {name: _typed(name, value, f"{where}.{name}") for name, value in spec.items()}
+            {name: _convert(name, value, f"{where}.{name}") for name, value in spec.items()}
             if isinstance(spec, Mapping)
             else spec
         )
@@ -127,34 +130,36 @@ def _split(item: Any) -> list[Any]:
     return item.replace(",", " ").split() if isinstance(item, str) else [item]
 
 
-def _typed(name: str, value: Any, key: str) -> Any:
+def _convert(name: str, value: Any, key: str) -> Any:
     try:
         if name in _QUANTITIES:
             return converted(value, _QUANTITIES[name], key)
-        return shaped(value, {"type": _TYPES[name]}, key) if name in _TYPES else value
-    except UnfitError as error:
-        raise refused(*error.args) from None
+        return coerce(value, {"type": _TYPES[name]}, key) if name in _TYPES else value
+    except InvalidValueError as error:
+        raise invalid_value(*error.args) from None
 
 
 def _block(
     spec: Mapping[str, Any], key: str, inherited: Mapping[str, nginx.Headers]
 ) -> tuple[dict[str, Any], dict[str, nginx.Headers]]:
     """Return the directives and headers of a site or path, and the headers that nested blocks inherit."""
-    lines = nginx.directives(spec.get("directives"), f"{key}.directives")
+    lines = nginx.parse_directives(spec.get("directives"), f"{key}.directives")
     block: dict[str, Any] = {"directives": lines}
     effective = {}
     for kind, directive in _DIRECTIVES.items():
-        block_headers = nginx.headers(spec.get(kind, {}), f"{key}.{kind}")
+        block_headers = nginx.parse_headers(spec.get(kind, {}), f"{key}.{kind}")
         block[kind] = list(nginx.block_headers(inherited[kind], block_headers, directive, lines).values())
         effective[kind] = inherited[kind] | block_headers
     return block, effective
 
 
 def _servers(spec: Mapping[str, Any], key: str, resolver: Resolver) -> dict[str, Any]:
-    backends = behind.servers(spec["to"], key, spec.get("server_name", ""))
+    backends = behind.parse_servers(spec["to"], key, spec.get("server_name", ""))
     for name in ("ca", "server_name"):
         if name in spec and backends["scheme"] != "https":
-            raise refused(f"{key}.{name}", None, "has no effect without TLS", "use https:// in `to`, or remove it")
+            raise invalid_value(
+                f"{key}.{name}", None, "has no effect without TLS", "use https:// in `to`, or remove it"
+            )
     return backends | (
         {"dynamic": True} if spec.get("resolve", True) and resolver.resolves(backends["servers"]) else {}
     )
@@ -162,27 +167,27 @@ def _servers(spec: Mapping[str, Any], key: str, resolver: Resolver) -> dict[str,
 
 def _location(path: str, spec: Mapping[str, Any], key: str) -> dict[str, Any]:
     """Return the declared keys of a path, with `location`, `rewrite`, `allow` and `redirect` in nginx syntax."""
-    modifier, pattern = nginx.location(path)
-    result = {"path": path, **spec, "location": f"{modifier} {nginx.argument(pattern)}".lstrip()}
+    modifier, pattern = nginx.split_location(path)
+    result = {"path": path, **spec, "location": f"{modifier} {nginx.format_argument(pattern)}".lstrip()}
     if spec.get("strip"):
         if modifier.startswith("~"):
             fix = "remove it, or use a `rewrite` in `directives`"
-            raise refused(f"{key}.strip", True, "a regular expression has no prefix to strip", fix)
-        result["rewrite"] = nginx.stripping(pattern)
+            raise invalid_value(f"{key}.strip", True, "a regular expression has no prefix to strip", fix)
+        result["rewrite"] = nginx.strip_pattern(pattern)
     if "allow" in spec:
-        result["allow"] = behind.networks(spec["allow"], f"{key}.allow")
+        result["allow"] = behind.parse_networks(spec["allow"], f"{key}.allow")
     if "redirect" in spec:
-        result["redirect"] = nginx.quoted(spec["redirect"])
+        result["redirect"] = nginx.quote(spec["redirect"])
         for name in sorted(spec.keys() & {"allow", "login", "limit", "strip"}):
-            raise refused(f"{key}.{name}", None, "has no effect on a redirect", "remove it")
+            raise invalid_value(f"{key}.{name}", None, "has no effect on a redirect", "remove it")
     return result
 
 
-def _distinct(sites: Sequence[Mapping[str, Any]]) -> None:
+def _check_unique_names(sites: Sequence[Mapping[str, Any]]) -> None:
     owners: dict[str, str] = {}
     for site in sites:
         for name in site["names"]:
             other = owners.setdefault(name.lower(), site["name"])
             if other != site["name"]:
                 key = f"{VARIABLE}.{site['name']}.names"
-                raise refused(key, name, f"{other} uses the same name", "assign the name to only one site")
+                raise invalid_value(key, name, f"{other} uses the same name", "assign the name to only one site")

@@ -10,9 +10,9 @@ from collections.abc import Mapping, Sequence
 from ipaddress import IPv4Interface
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import refused
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import shaped
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError, nearest
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import invalid_value
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, nearest
 
 #: The instance that `keepalived_address` declares.
 MAIN = "shared"
@@ -37,10 +37,10 @@ def instances(host: str, members: Sequence[Mapping[str, str]], settings: Mapping
 
     :raises InvalidError: a value is invalid, or addresses and router IDs do not map one to one.
     """
-    declared = {member["name"]: _declared(settings[member["name"]]) for member in members}
+    declared = {member["name"]: _declared_instances(settings[member["name"]]) for member in members}
     if not declared[host]:
         fix = "specify an IPv4 address with its prefix length, such as 10.0.0.10/24"
-        raise refused("keepalived_address", None, f"{host} has no virtual IP", fix)
+        raise invalid_value("keepalived_address", None, f"{host} has no virtual IP", fix)
     _check_elections(declared, {member["address"]: member["name"] for member in members})
     (source,) = (member["address"] for member in members if member["name"] == host)
     result = []
@@ -55,19 +55,21 @@ def instances(host: str, members: Sequence[Mapping[str, str]], settings: Mapping
     return result
 
 
-def _declared(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
+def _declared_instances(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the instances that a host's variables declare. Those of `keepalived_instances` inherit missing keys."""
-    common = {key: _checked(key, settings[key], f"keepalived_{key}") for key in KEYS[1:] if key in settings}
+    common = {key: _validate(key, settings[key], f"keepalived_{key}") for key in KEYS[1:] if key in settings}
     result = [_instance(MAIN, settings["address"], common, "keepalived_")] if settings["address"] else []
     for name, spec in sorted((str(name), spec) for name, spec in (settings["instances"] or {}).items()):
         where = f"keepalived_instances.{name}"
         if name == MAIN or not re.fullmatch(r"[a-z0-9][a-z0-9_-]*", name):
-            raise refused(where, None, "not a valid name", f"use lower-case letters, digits, _ and -, and not {MAIN}")
+            raise invalid_value(
+                where, None, "not a valid name", f"use lower-case letters, digits, _ and -, and not {MAIN}"
+            )
         if not isinstance(spec, Mapping):
-            raise refused(where, spec, "must be a mapping", "use the form {address: 10.0.0.10/24, router_id: 65}")
+            raise invalid_value(where, spec, "must be a mapping", "use the form {address: 10.0.0.10/24, router_id: 65}")
         for key in sorted(map(str, spec.keys() - set(KEYS))):
-            raise refused(f"{where}.{key}", None, "unknown key", nearest(key, KEYS))
-        overrides = {key: _checked(key, value, f"{where}.{key}") for key, value in spec.items() if key != "address"}
+            raise invalid_value(f"{where}.{key}", None, "unknown key", nearest(key, KEYS))
+        overrides = {key: _validate(key, value, f"{where}.{key}") for key, value in spec.items() if key != "address"}
         result.append(_instance(name, spec.get("address"), common | overrides, f"{where}."))
     return result
 
@@ -77,20 +79,20 @@ def _instance(name: str, address: Any, settings: Mapping[str, Any], prefix: str)
         parsed = IPv4Interface(str(address) if "/" in str(address) else "")
     except ValueError:
         fix = "specify an IPv4 address with its prefix length, such as 10.0.0.10/24"
-        raise refused(f"{prefix}address", address, "not a virtual IP", fix) from None
+        raise invalid_value(f"{prefix}address", address, "not a virtual IP", fix) from None
     return {**settings, "name": name, "address": parsed.with_prefixlen, "ip": str(parsed.ip), "prefix": prefix}
 
 
-def _checked(key: str, value: Any, where: str) -> Any:
+def _validate(key: str, value: Any, where: str) -> Any:
     try:
-        value = shaped(value, {"type": "int" if key in _LIMITS else "str"}, where)
-    except UnfitError as error:
-        raise refused(*error.args) from None
+        value = coerce(value, {"type": "int" if key in _LIMITS else "str"}, where)
+    except InvalidValueError as error:
+        raise invalid_value(*error.args) from None
     if key in _LIMITS:
         if value not in range(1, _LIMITS[key] + 1):
-            raise refused(where, value, "out of range", f"use a number from 1 to {_LIMITS[key]}")
+            raise invalid_value(where, value, "out of range", f"use a number from 1 to {_LIMITS[key]}")
     elif not re.fullmatch(_STRINGS[key][0], value, re.ASCII):
-        raise refused(where, value, "not valid here", _STRINGS[key][1])
+        raise invalid_value(where, value, "not valid here", _STRINGS[key][1])
     return value
 
 
@@ -102,14 +104,16 @@ def _check_elections(declared: Mapping[str, Sequence[Mapping[str, Any]]], hosts:
         for number, instance in enumerate(host_instances):
             ip, router_id, prefix = instance["ip"], instance["router_id"], instance["prefix"]
             if ip in hosts:
-                raise refused(f"{prefix}address", ip, f"is the address of {hosts[ip]}", "choose a free address")
+                raise invalid_value(f"{prefix}address", ip, f"is the address of {hosts[ip]}", "choose a free address")
             if any(ip == other["ip"] for other in host_instances[:number]):
-                raise refused(f"{prefix}address", ip, f"{host} declares it twice", "remove one of them")
+                raise invalid_value(f"{prefix}address", ip, f"{host} declares it twice", "remove one of them")
             other, other_ip = by_id.setdefault(router_id, (host, ip))
             if other_ip != ip:
                 reason = f"is used for {other_ip} on {other} and for {ip} on {host}"
-                raise refused(f"{prefix}router_id", router_id, reason, "give each virtual IP its own router ID")
+                raise invalid_value(f"{prefix}router_id", router_id, reason, "give each virtual IP its own router ID")
             other, other_id = by_ip.setdefault(ip, (host, router_id))
             if other_id != router_id:
                 reason = f"{ip} has this router ID on {host} and {other_id} on {other}"
-                raise refused(f"{prefix}router_id", router_id, reason, "use the same ID on all hosts that share the IP")
+                raise invalid_value(
+                    f"{prefix}router_id", router_id, reason, "use the same ID on all hosts that share the IP"
+                )

@@ -22,7 +22,7 @@ _QUOTED = re.compile(r'"""(?:(?!""").)*"""|`[^`]*`', re.DOTALL)
 _NEEDS_QUOTES = re.compile(r'[#;]|^\s|\s$|\\$|^`|^"""')
 
 
-def text(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any]) -> str:
+def render(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any]) -> str:
     """Return the file content, with `grafana_settings` merged over the role's defaults.
 
     :raises InvalidError: a setting cannot be written.
@@ -33,7 +33,7 @@ def text(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any])
             continue
         overrides = settings.get(section)
         if not _NAME.fullmatch(str(section)) or not (overrides is None or isinstance(overrides, Mapping)):
-            raise _refusal(section, "not a section", "put settings under their section, as in smtp: {enabled: true}")
+            raise _invalid(section, "not a section", "put settings under their section, as in smtp: {enabled: true}")
         merged = {**defaults.get(section, {}), **(overrides or {})}
         lines += ["", f"[{section}]", *(_line(name, value, f"{section}.{name}") for name, value in merged.items())]
     return "\n".join(lines)
@@ -41,11 +41,11 @@ def text(defaults: Mapping[str, Mapping[str, Any]], settings: Mapping[str, Any])
 
 def _line(name: Any, value: Any, key: str) -> str:
     if not re.fullmatch(r"\w[\w.-]*", str(name)):
-        raise _refusal(key, "not a valid name", "use letters, digits, _, . and -")
+        raise _invalid(key, "not a valid name", "use letters, digits, _, . and -")
     if isinstance(value, list):
         items = [_scalar(item, key) for item in value]
         if any(re.search(r"[,\s]", item) for item in items):
-            raise _refusal(
+            raise _invalid(
                 key, "an item has a comma or a space", "write the value as one string, as Grafana expects it"
             )
         rendered = ",".join(items)
@@ -54,17 +54,17 @@ def _line(name: Any, value: Any, key: str) -> str:
     if _QUOTED.fullmatch(rendered):
         return f"{name} = {rendered}"
     if re.search(r"[\r\n\0]", rendered):
-        raise _refusal(key, "has a line break", "write the value on one line")
+        raise _invalid(key, "has a line break", "write the value on one line")
     return f'{name} = """{rendered}"""' if _NEEDS_QUOTES.search(rendered) else f"{name} = {rendered}"
 
 
 def _scalar(value: Any, key: str) -> str:
     if isinstance(value, (Mapping, list)):
-        raise _refusal(key, "nested too deeply", "name a subsection with a dot, as in auth.ldap: {enabled: true}")
+        raise _invalid(key, "nested too deeply", "name a subsection with a dot, as in auth.ldap: {enabled: true}")
     if isinstance(value, bool):
         return str(value).lower()
     return "" if value is None else str(value)
 
 
-def _refusal(key: str, reason: str, fix: str) -> InvalidError:
+def _invalid(key: str, reason: str, fix: str) -> InvalidError:
     return InvalidError([Problem("inventory", f"grafana_settings.{key}", None, reason, fix)])

@@ -70,7 +70,7 @@ def files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, str]:
     return result
 
 
-def relinked(rule_groups: Iterable[Group], url: str) -> list[Group]:
+def relink_runbooks(rule_groups: Iterable[Group], url: str) -> list[Group]:
     """Point the collection's runbook links to `url`, or remove them if `url` is empty."""
 
     def relink(original: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -32,8 +32,8 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import full_name, is_address
 
 YEAR = timedelta(days=365)
-ROOT_LIFE = 10 * YEAR
-INTERMEDIATE_LIFE = 5 * YEAR
+ROOT_LIFETIME = 10 * YEAR
+INTERMEDIATE_LIFETIME = 5 * YEAR
 
 # Lets a host whose clock is slightly behind the controller's accept the certificate immediately.
 BACKDATE = timedelta(minutes=5)
@@ -89,7 +89,7 @@ class Authority:
 
 
 @dataclass(frozen=True)
-class Wanted:
+class CertificateSpec:
     """The desired certificate of a host.
 
     names: the subject alternative names, both DNS names and IP addresses. usage: `server`, `client` or both.
@@ -105,7 +105,7 @@ def make_root(site: str, now: datetime) -> Pair:
     """Create a site's self-signed root: P-384, with at most one CA below it."""
     key = ec.generate_private_key(ec.SECP384R1())
     name = _ca_name(site, "root")
-    certificate = _ca(name, name, key.public_key(), key, path_length=1, now=now, end=now + ROOT_LIFE)
+    certificate = _ca(name, name, key.public_key(), key, path_length=1, now=now, end=now + ROOT_LIFETIME)
     return Pair(certificate_pem(certificate), key_pem(key))
 
 
@@ -113,13 +113,13 @@ def make_intermediate(site: str, root: Pair, now: datetime) -> Pair:
     """Create an intermediate: P-256, signs only leaf certificates, and expires no later than the root."""
     root_certificate, root_key = load_ca(root, "root")
     key = ec.generate_private_key(ec.SECP256R1())
-    not_after = min(now + INTERMEDIATE_LIFE, root_certificate.not_valid_after_utc)
+    not_after = min(now + INTERMEDIATE_LIFETIME, root_certificate.not_valid_after_utc)
     name = _ca_name(site, "intermediate")
     certificate = _ca(name, root_certificate.subject, key.public_key(), root_key, path_length=0, now=now, end=not_after)
     return Pair(certificate_pem(certificate), key_pem(key))
 
 
-def own_certificate(key: ec.EllipticCurvePrivateKey, now: datetime | None = None) -> str:
+def self_signed_certificate(key: ec.EllipticCurvePrivateKey, now: datetime | None = None) -> str:
     """Create a self-signed CA certificate for one application: valid for ten years, signs only leaf certificates.
 
     The subject is derived from the key, so that two such CAs are never confused.
@@ -127,10 +127,10 @@ def own_certificate(key: ec.EllipticCurvePrivateKey, now: datetime | None = None
     identifier = x509.SubjectKeyIdentifier.from_public_key(key.public_key()).digest.hex()
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"ca-{identifier[:16]}")])
     now = now or datetime.now(UTC)
-    return certificate_pem(_ca(name, name, key.public_key(), key, path_length=0, now=now, end=now + ROOT_LIFE))
+    return certificate_pem(_ca(name, name, key.public_key(), key, path_length=0, now=now, end=now + ROOT_LIFETIME))
 
 
-def public_part(private: str) -> str:
+def public_key_pem(private: str) -> str:
     """Return the public key (PEM, SPKI) of a PEM private key. Raises PkiError if the value is not a key."""
     try:
         key = load_pem_private_key(private.encode(), None)
@@ -157,14 +157,16 @@ def check_authority(authority: Authority, now: datetime, names: Sequence[str] = 
                 f"pki/{name}_certificate: is valid from {certificate.not_valid_before_utc:%Y-%m-%d} to "
                 f"{certificate.not_valid_after_utc:%Y-%m-%d}, but the current time is {now:%Y-%m-%d %H:%M} UTC"
             )
-    if reason := _refusal(probe(authority.intermediate, names, now, timedelta(minutes=15)), authority.roots[0]):
+    if reason := _verification_error(
+        probe(authority.intermediate, names, now, timedelta(minutes=15)), authority.roots[0]
+    ):
         raise PkiError(
             f"pki/intermediate_certificate: servers and clients reject its certificates for {', '.join(names)}: "
             f"{reason}. It must be a CA for both servers and clients, without constraints that exclude these names"
         )
 
 
-def _refusal(chain: str, root: str) -> str:
+def _verification_error(chain: str, root: str) -> str:
     """Return why OpenSSL rejects a certificate and key for server or client use, or an empty string."""
     client, server = (ssl.SSLContext(side) for side in (ssl.PROTOCOL_TLS_CLIENT, ssl.PROTOCOL_TLS_SERVER))
     client.check_hostname = False
@@ -197,7 +199,9 @@ def certificate_due(pem: str, now: datetime) -> bool:
     return now >= _renew_at(certificate)
 
 
-def needs_issue(chain: str | None, public_key: str, authority: Authority, wanted: Wanted, now: datetime) -> str | None:
+def needs_issue(
+    chain: str | None, public_key: str, authority: Authority, wanted: CertificateSpec, now: datetime
+) -> str | None:
     """Return why a host's certificate must be issued, or None if the existing one is acceptable.
 
     chain: the host's file, leaf first, or None if it is missing. public_key: the host's public key, PEM (SPKI).
@@ -212,8 +216,8 @@ def needs_issue(chain: str | None, public_key: str, authority: Authority, wanted
     if _public_pem(leaf) != public_key.strip():
         return "issued for another key"
     if [certificate_pem(certificate) for certificate in issuers] != [
-        _normal(authority.intermediate.certificate)
-    ] or not _issued(leaf, issuers[0]):
+        _normalize_pem(authority.intermediate.certificate)
+    ] or not _is_issued_by(leaf, issuers[0]):
         return "issued by another CA"
     if now < leaf.not_valid_before_utc:
         return "not valid yet"
@@ -235,7 +239,7 @@ def is_renaming(reason: str) -> bool:
     return reason.startswith((_LACKS, _SURPLUS))
 
 
-def sign(request: str, authority: Authority, wanted: Wanted, now: datetime) -> str:
+def sign(request: str, authority: Authority, wanted: CertificateSpec, now: datetime) -> str:
     """Issue a certificate for a CSR (PKCS #10) and return the chain: leaf, intermediate.
 
     Only the CSR's key is used, so a host cannot request names. The leaf expires no later than the intermediate.
@@ -269,14 +273,14 @@ def sign(request: str, authority: Authority, wanted: Wanted, now: datetime) -> s
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(public_key), critical=False)
         .add_extension(_authority_key_identifier(intermediate), critical=False)
     )
-    return certificate_pem(builder.sign(key, hashes.SHA256())) + _normal(authority.intermediate.certificate)
+    return certificate_pem(builder.sign(key, hashes.SHA256())) + _normalize_pem(authority.intermediate.certificate)
 
 
 def probe(issuer: Pair, names: Sequence[str], now: datetime, lifetime: timedelta) -> str:
     """Return a probe certificate for server and client use, followed by its issuer and its key, all as PEM."""
     key = ec.generate_private_key(ec.SECP256R1())
     request = x509.CertificateSigningRequestBuilder().subject_name(x509.Name([])).sign(key, hashes.SHA256())
-    desired = Wanted(tuple(names), tuple(USAGES), lifetime)
+    desired = CertificateSpec(tuple(names), tuple(USAGES), lifetime)
     return sign(_pem_request(request), Authority(issuer, ()), desired, now) + key_pem(key)
 
 
@@ -322,7 +326,7 @@ def _listed(words: Iterable[str]) -> str:
     return ", ".join(sorted(words)) or "none"
 
 
-def _issued(leaf: x509.Certificate, issuer: x509.Certificate) -> bool:
+def _is_issued_by(leaf: x509.Certificate, issuer: x509.Certificate) -> bool:
     try:
         leaf.verify_directly_issued_by(issuer)
     except (ValueError, TypeError, InvalidSignature):
@@ -436,7 +440,7 @@ def _pem_request(request: x509.CertificateSigningRequest) -> str:
     return request.public_bytes(Encoding.PEM).decode()
 
 
-def _normal(pem: str) -> str:
+def _normalize_pem(pem: str) -> str:
     return certificate_pem(_load(pem, "intermediate"))
 
 

@@ -12,8 +12,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
     USAGES,
+    CertificateSpec,
     PkiError,
-    Wanted,
     host_names,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
@@ -28,7 +28,7 @@ KEYS = ("owner", "group", "usage", "names")
 class Plan:
     """Certificates by name: `wanted` for the signer, and `slots` (the key's owner and group) for the host."""
 
-    wanted: Mapping[str, Wanted]
+    wanted: Mapping[str, CertificateSpec]
     slots: Mapping[str, Mapping[str, str]]
 
 
@@ -46,7 +46,7 @@ def read_plan(
     except ValueError as error:
         raise PkiError(f"lifetime: {error}") from error
     address = next((candidate for candidate in addresses if candidate and is_address(candidate)), None)
-    desired: dict[str, Wanted] = {}
+    desired: dict[str, CertificateSpec] = {}
     slots: dict[str, Mapping[str, str]] = {}
     for name, entry in sorted(declared.items()):
         where = f"certificates.{name}"
@@ -64,7 +64,9 @@ def read_plan(
             raise PkiError(f"{where}.usage: '{invalid[0]}' is unknown; valid values are {', '.join(USAGES)}")
         owner = str(entry.get("owner") or "root")
         slots[name] = {"owner": owner, "group": str(entry.get("group") or owner)}
-        desired[name] = Wanted(host_names(hostname, domain, address, entry.get("names") or ()), usage, duration)
+        desired[name] = CertificateSpec(
+            host_names(hostname, domain, address, entry.get("names") or ()), usage, duration
+        )
     if not desired:
         raise PkiError("certificates: neither the service's descriptor nor the task declares any")
     return Plan(desired, slots)

@@ -22,14 +22,14 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import Pair, PkiError
 
-LONGEST = timedelta(days=30)
+MAX_LIFETIME = timedelta(days=30)
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?")
 #: Maximum length of a name in RFC 5280 (ub-common-name, ub-organization-name).
-MOST = 64
+MAX_NAME_LENGTH = 64
 
 
 @dataclass(frozen=True)
-class Person:
+class User:
     """A user name, its groups, and the lifetime of its certificate."""
 
     user: str
@@ -37,13 +37,13 @@ class Person:
     life: timedelta
 
 
-def issue(issuer: Pair, person: Person, now: datetime) -> tuple[str, str]:
+def issue(issuer: Pair, person: User, now: datetime) -> tuple[str, str]:
     """Return a client certificate and key, in PEM, that authenticate a user to API servers. Raises PkiError."""
-    if person.life > LONGEST:
-        raise PkiError(f"the certificate cannot be revoked, so its lifetime is limited to {LONGEST.days} days")
+    if person.life > MAX_LIFETIME:
+        raise PkiError(f"the certificate cannot be revoked, so its lifetime is limited to {MAX_LIFETIME.days} days")
     for name in (person.user, *person.groups):
-        if not 0 < len(name) <= MOST:
-            raise PkiError(f"'{name}' must be 1 to {MOST} characters long")
+        if not 0 < len(name) <= MAX_NAME_LENGTH:
+            raise PkiError(f"'{name}' must be 1 to {MAX_NAME_LENGTH} characters long")
         if name.startswith("system:"):
             raise PkiError(f"'{name}' is reserved by Kubernetes: its permissions cannot be revoked or limited")
     ca, ca_key = authority.load_ca(issuer, "ca")
@@ -66,8 +66,8 @@ def issue(issuer: Pair, person: Person, now: datetime) -> tuple[str, str]:
     return authority.certificate_pem(certificate), authority.key_pem(key)
 
 
-def document(
-    authorities: Sequence[str], person: Person, servers: Mapping[str, str], now: datetime
+def build_kubeconfig(
+    authorities: Sequence[str], person: User, servers: Mapping[str, str], now: datetime
 ) -> dict[str, object]:
     """Return the kubeconfig as a mapping.
 
@@ -79,7 +79,7 @@ def document(
         raise PkiError("there is no cluster yet: deploy the site first")
     issuer = Pair(certificates[0], CERTIFICATE.sub("", authorities[0]).strip() + "\n")
     certificate, key = issue(issuer, person, now)
-    trusted = _data("".join(f"{pem.strip()}\n" for pem in certificates))
+    trusted = _encode_base64("".join(f"{pem.strip()}\n" for pem in certificates))
     return {
         "apiVersion": "v1",
         "kind": "Config",
@@ -90,7 +90,10 @@ def document(
         "users": [
             {
                 "name": person.user,
-                "user": {"client-certificate-data": _data(certificate), "client-key-data": _data(key)},
+                "user": {
+                    "client-certificate-data": _encode_base64(certificate),
+                    "client-key-data": _encode_base64(key),
+                },
             }
         ],
         "contexts": [{"name": name, "context": {"cluster": name, "user": person.user}} for name in servers],
@@ -98,5 +101,5 @@ def document(
     }
 
 
-def _data(text: str) -> str:
+def _encode_base64(text: str) -> str:
     return base64.b64encode(text.encode()).decode()

@@ -90,12 +90,12 @@ def authority_of(held: Mapping[str, Secret], version: str = "current") -> Author
     return Authority(Pair(*(str(parts[name]) for name in INTERMEDIATE)), tuple(accepted))
 
 
-def parts(held: Mapping[str, Secret], path: str) -> list[str]:
+def expand_path(held: Mapping[str, Secret], path: str) -> list[str]:
     """Expand a name in ROTATIONS to the paths of the CA's parts, and return any other path unchanged.
 
     held: all of the site's secrets by path. An offline root key is not included in the result.
     """
-    in_progress = [f"{OWNER}/{name}" for name in ROTATIONS["pki/ca"] if _under_way(held, f"{OWNER}/{name}")]
+    in_progress = [f"{OWNER}/{name}" for name in ROTATIONS["pki/ca"] if _is_rotating(held, f"{OWNER}/{name}")]
     if path not in ROTATIONS or not any(name.startswith(f"{OWNER}/") for name in held):
         return [path]
     named = [f"{OWNER}/{name}" for name in ROTATIONS[path] if f"{OWNER}/{name}" in held]
@@ -104,7 +104,7 @@ def parts(held: Mapping[str, Secret], path: str) -> list[str]:
     return named
 
 
-def renewed(held: Mapping[str, Secret], paths: list[str], site: str, now: datetime) -> dict[str, str]:
+def new_values(held: Mapping[str, Secret], paths: list[str], site: str, now: datetime) -> dict[str, str]:
     """Return the new values for a CA rotation, for each of the paths that `expand_path` returned.
 
     held: all of the site's secrets by path. To rotate a user-provided CA, the operator stores `next` values, either for
@@ -115,7 +115,7 @@ def renewed(held: Mapping[str, Secret], paths: list[str], site: str, now: dateti
     provided = {name: str(held[name].next) for name in names if held[name].next is not None}
     new_root = ROOT[0] in names
     if not provided and ROOT[1] not in held:
-        raise SecretsError(_offline(new_root))
+        raise SecretsError(_offline_message(new_root))
     try:
         if provided:
             if missing := [name for name in names if name not in provided]:
@@ -143,11 +143,11 @@ def renewed(held: Mapping[str, Secret], paths: list[str], site: str, now: dateti
     return {f"{OWNER}/{name}": value for name, value in values.items()}
 
 
-def _under_way(held: Mapping[str, Secret], path: str) -> bool:
+def _is_rotating(held: Mapping[str, Secret], path: str) -> bool:
     return path in held and held[path].journal is not None
 
 
-def _offline(new_root: bool) -> str:
+def _offline_message(new_root: bool) -> str:
     if not new_root:
         return (
             "pki/root_key: is offline, but is needed to sign the new intermediate; put it back for one run "

@@ -82,7 +82,7 @@ def _services(request: Request, site: Site, host: str) -> list[Service]:
     ]
 
 
-def _leads(request: Request, site: Site, host: str) -> list[str]:
+def _services_led_by(request: Request, site: Site, host: str) -> list[str]:
     members = site.survey[host]["members"]
     return [service.name for service in _services(request, site, host) if members.get(service.name, {}).get("leader")]
 
@@ -101,10 +101,10 @@ def objection(service: Service, others: Mapping[str, bool]) -> str:
     stopped = [other for other, serving in others.items() if not serving]
     if not stopped or (service.kind == "stateless" and len(stopped) < len(others)):
         return ""
-    return f"{service.name} is not serving on {human.some(stopped)}"
+    return f"{service.name} is not serving on {human.abbreviate(stopped)}"
 
 
-def _at_stake(request: Request, site: Site, host: str) -> list[Service]:
+def _affected_services(request: Request, site: Site, host: str) -> list[Service]:
     """Return the services that lose a serving member. An agent that is on every host has no redundancy to lose."""
     services = _services(request, site, host)
     return [
@@ -114,18 +114,18 @@ def _at_stake(request: Request, site: Site, host: str) -> list[Service]:
     ]
 
 
-def _obstacles(request: Request, site: Site, queue: Sequence[str]) -> list[str]:
+def _blockers(request: Request, site: Site, queue: Sequence[str]) -> list[str]:
     blocked: dict[str, list[str]] = {}
     for number, host in enumerate(queue):
         if site.survey[host]["journal"].get(request.name, {}).get("done"):
             continue
-        for service in _at_stake(request, site, host):
+        for service in _affected_services(request, site, host):
             others = {
                 other: serving or other in queue[:number] for other, serving in _others(service, site, host).items()
             }
             if reason := objection(service, others):
                 blocked.setdefault(reason, []).append(host)
-    return [f"{human.some(hosts)} cannot go down: {reason}" for reason, hosts in blocked.items()]
+    return [f"{human.abbreviate(hosts)} cannot go down: {reason}" for reason, hosts in blocked.items()]
 
 
 def _turn(request: Request, site: Site, host: str) -> dict[str, Any]:
@@ -137,7 +137,7 @@ def _turn(request: Request, site: Site, host: str) -> dict[str, Any]:
     services, result = _services(request, site, host), site.survey[host]
     peers: dict[str, list[str]] = {}
     helpers: dict[str, str] = {}
-    for service in _at_stake(request, site, host):
+    for service in _affected_services(request, site, host):
         others = _others(service, site, host)
         names = sorted(others, key=others.__getitem__, reverse=True)
         if names and service.name in site.guarded:
@@ -159,13 +159,13 @@ def _lines(request: Request, site: Site, queue: Sequence[str], resumed: float | 
     rows = [("HOST", "ZONE", "NOTE")]
     warnings = []
     for host in queue:
-        result, leader_of = site.survey[host], _leads(request, site, host)
+        result, leader_of = site.survey[host], _services_led_by(request, site, host)
         notes = [f"leader of {', '.join(leader_of)}"] if leader_of else []
         notes += [result["reboot"]] if result["reboot"] and not request.service else []
         if result["journal"].get(request.name, {}).get("done"):
             notes = ["done; only its recovery is checked"]
         elif single_member := [
-            service.name for service in _at_stake(request, site, host) if len(site.carriers[service.name]) == 1
+            service.name for service in _affected_services(request, site, host) if len(site.carriers[service.name]) == 1
         ]:
             warnings.append(f"Downtime: {host} is the only member of {', '.join(single_member)}.")
         rows.append((host, result["zone"], "; ".join(notes)))
@@ -202,10 +202,10 @@ def plan(request: Request, site: Site) -> dict[str, Any]:
         result = survey[host]
         started = "healthy" in result["journal"].get(request.name, {})
         failed = any(member_state(result, item.name) == "down" for item in _services(request, site, host))
-        return not started, not failed, len(_leads(request, site, host)), result["zone"], host
+        return not started, not failed, len(_services_led_by(request, site, host)), result["zone"], host
 
     queue = sorted(chosen, key=rank)
-    if obstacles := _obstacles(request, site, queue):
+    if obstacles := _blockers(request, site, queue):
         raise Refused("\n".join(obstacles))
     resumed = min((entry["since"] for entry in unfinished.values()), default=None)
     return {

@@ -14,7 +14,7 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import deadline
 
 
-def _alive(action: Any) -> bool:
+def _is_reachable(action: Any) -> bool:
     """Return whether the SSH port accepts connections. Behind a jump host that cannot be tested from here."""
     connection = action._connection
     if connection.transport != "ssh":
@@ -41,7 +41,7 @@ def execute(
 ) -> tuple[dict[str, Any], str]:
     """Return the module's result and an error message. A slow but reachable host gets more time."""
     try:
-        with deadline.within(seconds, lambda: _alive(action)):
+        with deadline.within(seconds, lambda: _is_reachable(action)):
             result = action._execute_module(module, module_args=dict(arguments), task_vars=variables)
     except deadline.Expired:
         return {}, f"no response within {seconds:g} s"

@@ -20,7 +20,7 @@ def name() -> str:
     return f"{getpass.getuser()}@{socket.gethostname()}, process {parent.pid if parent else os.getpid()}"
 
 
-def gone(controller: str, proc: Path = Path("/proc")) -> bool:
+def has_exited(controller: str, proc: Path = Path("/proc")) -> bool:
     """Return whether a run is known to have exited: it ran on this machine, and its process no longer exists.
 
     A reused PID does not count as the run, because a run has `ansible` in its command line.

@@ -33,11 +33,11 @@ except ImportError:  # until core 2.21, modules redact their own secrets from th
         return value
 
 
-START = "0" * 64  # `previous` of the first record
+GENESIS_HASH = "0" * 64  # `previous` of the first record
 OUTCOMES = ("started", "succeeded", "failed")
 # Maximum lengths of a reason and of a metric, in characters.
-TEXT, FIGURE = 500, 200
-SHOWN = 120  # maximum length of a reason in the table
+MAX_REASON_LENGTH, MAX_METRIC_LENGTH = 500, 200
+TABLE_REASON_LENGTH = 120  # maximum length of a reason in the table
 
 Record = Mapping[str, Any]
 
@@ -72,7 +72,7 @@ def seal(content: Record, previous: Record | None) -> dict[str, Any]:
     record = {
         **content,
         "sequence": int(previous["sequence"]) + 1 if previous else 1,
-        "previous": previous["hash"] if previous else START,
+        "previous": previous["hash"] if previous else GENESIS_HASH,
     }
     return {**record, "hash": digest(record)}
 
@@ -96,7 +96,7 @@ def check(lines: Sequence[str], witnessed: Mapping[str, Sequence[Sequence[Any]]]
     """
     faults: list[Fault] = []
     by_sequence: dict[int, tuple[int, str]] = {}  # {sequence: (line, hash)}
-    sequence, previous = 0, START
+    sequence, previous = 0, GENESIS_HASH
     for number, line in enumerate(lines, 1):
         try:
             record = parse(line)
@@ -117,10 +117,10 @@ def check(lines: Sequence[str], witnessed: Mapping[str, Sequence[Sequence[Any]]]
             faults.append(Fault(number, f"{label} does not link to the previous record, which was written later"))
         sequence, previous = current, record_hash
         by_sequence[current] = (number, record_hash)
-    return faults + _against_witnesses(by_sequence, witnessed or {})
+    return faults + _check_witnesses(by_sequence, witnessed or {})
 
 
-def _against_witnesses(
+def _check_witnesses(
     by_sequence: Mapping[int, tuple[int, str]], witnessed: Mapping[str, Sequence[Sequence[Any]]]
 ) -> list[Fault]:
     seen: dict[tuple[int, str], list[str]] = {}
@@ -138,7 +138,7 @@ def _against_witnesses(
     return faults
 
 
-def chain_of(records: Sequence[Record]) -> str:
+def chain_name(records: Sequence[Record]) -> str:
     """Return the chain's name, under which hosts store its head: a prefix of the first record's hash."""
     return str(records[0]["hash"])[:16] if records else ""
 
@@ -146,22 +146,22 @@ def chain_of(records: Sequence[Record]) -> str:
 # Record content
 
 
-def figures(metrics: Mapping[str, Any]) -> dict[str, bool | int | float | str]:
+def normalize_metrics(metrics: Mapping[str, Any]) -> dict[str, bool | int | float | str]:
     """Convert an operation's metrics to the types that a record allows: numbers, booleans and one-line strings.
 
     Lists and other values become strings, long strings are truncated, and None is omitted. A metric never prevents an
     operation from being recorded.
     """
-    return {str(name): _figure(value) for name, value in metrics.items() if value is not None}
+    return {str(name): _normalize_metric(value) for name, value in metrics.items() if value is not None}
 
 
-def _figure(value: Any) -> bool | int | float | str:
+def _normalize_metric(value: Any) -> bool | int | float | str:
     if isinstance(value, (bool, int)) or (isinstance(value, float) and math.isfinite(value)):
         return value
-    return _line(", ".join(map(str, value)) if isinstance(value, (list, tuple)) else str(value), FIGURE)
+    return _truncate(", ".join(map(str, value)) if isinstance(value, (list, tuple)) else str(value), MAX_METRIC_LENGTH)
 
 
-def _line(text: str, length: int) -> str:
+def _truncate(text: str, length: int) -> str:
     line = " ".join(text.split())
     return line if len(line) <= length else f"{line[: length - 1]}…"
 
@@ -171,10 +171,10 @@ def reason(reasons: Mapping[str, str]) -> str:
     hosts: dict[str, list[str]] = {}
     for host, text in sorted(reasons.items()):
         hosts.setdefault(" ".join(text.split()), []).append(host)
-    return _line("; ".join(f"{', '.join(names)}: {text}" for text, names in hosts.items()), TEXT)
+    return _truncate("; ".join(f"{', '.join(names)}: {text}" for text, names in hosts.items()), MAX_REASON_LENGTH)
 
 
-def conceal(value: Any, secrets: Iterable[str]) -> Any:
+def redact(value: Any, secrets: Iterable[str]) -> Any:
     """Return the value with asterisks in place of every secret that is passed here or known to Ansible.
 
     Passed secrets shorter than 6 characters are not redacted, because they could be ordinary words.
@@ -185,13 +185,13 @@ def conceal(value: Any, secrets: Iterable[str]) -> Any:
             value = value.replace(part, "********")
         return mask_secrets(value, mask_placeholder="********")
     if isinstance(value, Mapping):
-        return {key: conceal(entry, secrets) for key, entry in value.items()}
+        return {key: redact(entry, secrets) for key, entry in value.items()}
     if isinstance(value, (list, tuple)):
-        return [conceal(entry, secrets) for entry in value]
+        return [redact(entry, secrets) for entry in value]
     return value
 
 
-def job(environment: Mapping[str, str]) -> str:
+def ci_job_url(environment: Mapping[str, str]) -> str:
     """Return the URL of the CI job that runs this process, or an empty string outside CI.
 
     GitLab CI, Jenkins, GitHub Actions and Gitea Actions set these variables (see their lists of predefined variables).
@@ -231,7 +231,7 @@ def read(path: Path) -> tuple[list[str], str]:
     return lines, partial_line
 
 
-def readable(lines: Sequence[str]) -> list[dict[str, Any]]:
+def valid_records(lines: Sequence[str]) -> list[dict[str, Any]]:
     """Return the valid records, skipping other lines."""
     records = []
     for line in lines:
@@ -255,7 +255,7 @@ def append(path: Path, make: Callable[[Sequence[Record]], Record]) -> tuple[dict
             fcntl.flock(file, fcntl.LOCK_EX)
             lines, partial_line = read(path)
             if partial_line and _is_record(partial_line):
-                _extend(file.fileno(), b"\n")
+                _append_durably(file.fileno(), b"\n")
                 lines.append(partial_line)
             elif partial_line:
                 repaired = _quarantine(path, file.fileno())
@@ -264,9 +264,9 @@ def append(path: Path, make: Callable[[Sequence[Record]], Record]) -> tuple[dict
                     f"{path}: line {len(lines)}, the last line, is not a valid record, so nothing can be appended; "
                     "restore the file from a backup, or move it away to start a new chain"
                 )
-            records = readable(lines)
+            records = valid_records(lines)
             record = seal(make(records), records[-1] if records else None)
-            _extend(file.fileno(), f"{json.dumps(record, sort_keys=True, allow_nan=False)}\n".encode())
+            _append_durably(file.fileno(), f"{json.dumps(record, sort_keys=True, allow_nan=False)}\n".encode())
     except OSError as error:
         raise EvidenceError(f"{path}: cannot be written: {error.strerror}; the file is unchanged") from error
     return record, repaired
@@ -294,7 +294,7 @@ def _quarantine(path: Path, descriptor: int) -> str:
     return f"the last line was incomplete because its writer died; it was moved to {torn}"
 
 
-def _extend(descriptor: int, data: bytes) -> None:
+def _append_durably(descriptor: int, data: bytes) -> None:
     """Append data durably, or leave the file unchanged. Raises OSError."""
     size = os.fstat(descriptor).st_size
     try:
@@ -328,7 +328,7 @@ def _row(entry: Record) -> tuple[str, str, str, str, str, str, str]:
     if entry.get("unreachable"):
         details.append(f"unreachable={','.join(entry['unreachable'])}")
     if entry.get("reason"):
-        details.append(textwrap.shorten(entry["reason"], SHOWN, placeholder="…"))
+        details.append(textwrap.shorten(entry["reason"], TABLE_REASON_LENGTH, placeholder="…"))
     seconds = entry.get("seconds")
     return (
         str(entry.get("time", ""))[:19].replace("T", " "),

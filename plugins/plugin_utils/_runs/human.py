@@ -22,6 +22,6 @@ def duration(seconds: float) -> str:
     return f"{max(seconds, 0):.0f}s"
 
 
-def some(names: Sequence[str], most: int = 6) -> str:
+def abbreviate(names: Sequence[str], most: int = 6) -> str:
     """Join the first names, and count the rest."""
     return ", ".join(names[:most]) + (f" and {len(names) - most} more" if len(names) > most else "")

@@ -39,11 +39,11 @@ CONTROLLER_ACTIONS = frozenset(
 )
 
 # Built-in actions that run two modules on the host: stat, then copy or file (docs/decisions/0002-run-settings.md).
-STEPS = {"ansible.builtin.copy": 2, "ansible.builtin.template": 2}
+MODULES_PER_ACTION = {"ansible.builtin.copy": 2, "ansible.builtin.template": 2}
 
 LOCAL_HOSTS = frozenset(("localhost", "127.0.0.1", "::1"))
-MOST_PATHS = 12
-MOST_OUTPUT_LINES = 12
+MAX_PATHS = 12
+MAX_OUTPUT_LINES = 12
 
 
 def service_name(roles: Sequence[str], play: str) -> str:
@@ -74,7 +74,7 @@ def round_trips(action: str, result: Mapping[str, Any], *, local: bool = False, 
     if action in CONTROLLER_ACTIONS:
         return 0
     attempts = result.get("attempts")
-    return STEPS.get(action, 1) * (attempts if isinstance(attempts, int) else 1)
+    return MODULES_PER_ACTION.get(action, 1) * (attempts if isinstance(attempts, int) else 1)
 
 
 def changed_paths(result: Mapping[str, Any]) -> list[str]:
@@ -82,13 +82,13 @@ def changed_paths(result: Mapping[str, Any]) -> list[str]:
     paths = result.get("paths")
     if not isinstance(paths, list):
         return []
-    lines = [f"{entry['path']} ({entry.get('change', 'changed')})" for entry in paths if _names_a_path(entry)]
-    if len(lines) > MOST_PATHS:
-        lines[MOST_PATHS:] = [f"and {len(lines) - MOST_PATHS} more"]
+    lines = [f"{entry['path']} ({entry.get('change', 'changed')})" for entry in paths if _has_path(entry)]
+    if len(lines) > MAX_PATHS:
+        lines[MAX_PATHS:] = [f"and {len(lines) - MAX_PATHS} more"]
     return lines
 
 
-def _names_a_path(entry: object) -> bool:
+def _has_path(entry: object) -> bool:
     return isinstance(entry, Mapping) and "path" in entry
 
 
@@ -109,7 +109,7 @@ def failure_lines(result: Mapping[str, Any]) -> list[str]:
     for key in ("stderr", "module_stderr", "stdout", "module_stdout"):
         output = as_lines(result.get(key) or "")
         if output and not set(output) <= set(lines):
-            lines += [f"| {line}" for line in output[-MOST_OUTPUT_LINES:]]
+            lines += [f"| {line}" for line in output[-MAX_OUTPUT_LINES:]]
             break
     return lines
 
@@ -122,7 +122,7 @@ def changed_items(results: object, label: Any = str) -> list[str]:
 
 
 @dataclass
-class Line:
+class ServiceStatistics:
     """The statistics of one service.
 
     Round trips by host, changed results, elapsed seconds, controller CPU seconds, and the task on which each host
@@ -136,7 +136,7 @@ class Line:
     failed: dict[str, str] = field(default_factory=dict)
     unreachable: dict[str, str] = field(default_factory=dict)
 
-    def marks(self) -> str:
+    def failure_summary(self) -> str:
         """List the unreachable and failed hosts, each with its task."""
         groups = [("UNREACHABLE", self.unreachable), ("FAILED", self.failed)]
         return "; ".join(
@@ -148,7 +148,7 @@ class Tally:
     """The statistics of a run by service. Times are seconds on any monotonic clock."""
 
     def __init__(self, now: float) -> None:
-        self.lines: dict[str, Line] = {}
+        self.lines: dict[str, ServiceStatistics] = {}
         self._service: str | None = None
         self._started = self._since = self._now = now
         self._used = 0.0
@@ -192,7 +192,7 @@ class Tally:
         for name, line in lines.items():
             trips = line.trips.values()
             counts = (len(trips), line.changed, f"{line.seconds:.1f}", sum(trips), max(trips))
-            rows.append((name, *map(str, counts), line.marks()))
+            rows.append((name, *map(str, counts), line.failure_summary()))
         hosts = {host for line in lines.values() for host in line.trips}
         changed = sum(line.changed for line in lines.values())
         total_trips = sum(sum(line.trips.values()) for line in lines.values())
@@ -200,7 +200,7 @@ class Tally:
         widths = [max(len(row[column]) for row in rows) for column in range(6)]
         return [_aligned(row, widths) for row in rows]
 
-    def figures(self) -> dict[str, Any]:
+    def statistics(self) -> dict[str, Any]:
         """Return elapsed and controller CPU seconds, in total and by service with changes and round trips by host."""
         services = {
             name: {
@@ -214,8 +214,8 @@ class Tally:
         }
         return {"seconds": round(self.seconds(), 3), "processor": round(self._used, 3), "services": services}
 
-    def _line(self, service: str) -> Line:
-        return self.lines.setdefault(service, Line())
+    def _line(self, service: str) -> ServiceStatistics:
+        return self.lines.setdefault(service, ServiceStatistics())
 
 
 def _aligned(row: Sequence[str], widths: Sequence[int]) -> str:
@@ -230,6 +230,6 @@ def clock(seconds: float) -> str:
     return f"{minutes}:{rest:02d}"
 
 
-def fitted(text: str, columns: int) -> str:
+def truncate(text: str, columns: int) -> str:
     """Truncate a string to less than one terminal line."""
     return text if len(text) < columns else text[: max(columns - 4, 0)] + "..."

@@ -29,7 +29,7 @@ COLLECTION = Path(__file__).resolve().parents[3]
 ROLES = "/ansible_collections/holdfast/platform/roles/"
 
 
-def know(loader: Any, one: str, ours: Sequence[str]) -> None:
+def preload_plugins(loader: Any, one: str, ours: Sequence[str]) -> None:
     """Preload filters or tests. `one` is any built-in plugin, and `ours` are the plugins of this collection.
 
     Otherwise Ansible scans all files of a collection for each plugin that is not built in, including Jinja's own.
@@ -45,7 +45,7 @@ def know(loader: Any, one: str, ours: Sequence[str]) -> None:
         wrappers.setdefault(name, wrapper)
 
 
-def keep(collection: Path = COLLECTION) -> None:
+def enable_bytecode_cache(collection: Path = COLLECTION) -> None:
     """Cache the compiled Jinja templates of this collection's roles, including the expressions in their YAML.
 
     Like Python bytecode, the cache persists in the collection's directory if that is writable. A site's templates are

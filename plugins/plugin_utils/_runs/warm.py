@@ -10,7 +10,7 @@ from pathlib import Path
 
 from ansible.plugins import loader
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import payloads, settled, templates
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import payloads, result_cache, templates
 
 PLUGINS = Path(__file__).resolve().parents[2]
 
@@ -19,18 +19,18 @@ PLUGINS = Path(__file__).resolve().parents[2]
 def caches() -> None:
     """Reuse the module payloads and compiled templates of earlier runs."""
     payloads.carry()
-    templates.keep()
+    templates.enable_bytecode_cache()
 
 
 @cache
 def up() -> None:
     """Load what tasks use: plugins of this collection, filters, and the way to hosts."""
     caches()
-    settled.code()
+    result_cache.code_digest()
     for kind, found in (("action", loader.action_loader), ("lookup", loader.lookup_loader)):
         for file in (PLUGINS / kind).glob("*.py"):
             found.get(f"holdfast.platform.{file.stem}", class_only=True)
-    templates.know(loader.filter_loader, "bool", [file.stem for file in (PLUGINS / "filter").glob("*.py")])
-    templates.know(loader.test_loader, "version", [])
+    templates.preload_plugins(loader.filter_loader, "bool", [file.stem for file in (PLUGINS / "filter").glob("*.py")])
+    templates.preload_plugins(loader.test_loader, "version", [])
     for found, name in ((loader.connection_loader, "ssh"), (loader.become_loader, "sudo"), (loader.shell_loader, "sh")):
         found.get(name, class_only=True)

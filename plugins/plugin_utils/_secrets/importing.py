@@ -39,11 +39,11 @@ _LINE = re.compile(
     |(?P<plain>[^\n]*))\n""",
     re.VERBOSE | re.DOTALL,
 )
-_NOTHING = re.compile(r"(?:[ \t]*(?:#[^\n]*)?\n)*[ \t]*")  # blank lines and comments
+_IGNORED = re.compile(r"(?:[ \t]*(?:#[^\n]*)?\n)*[ \t]*")  # blank lines and comments
 _VARIABLE = re.compile(r"(?<!\\)(?:\\\\)*\$[A-Za-z_{($]")
 _ESCAPED = {"n": "\n", "r": "\r", "t": "\t"}
 # Spaces and quotes substituted by web pages and word processors. They are hard to spot, and services reject the value.
-_TYPESET = {
+_TYPOGRAPHIC = {
     "a non-breaking or invisible space": re.compile("[\u00a0\u2007\u202f\u200b\u2060\ufeff]"),
     "typographic quotes around it": re.compile("^[\u2018-\u201f\u00ab].*[\u2018-\u201f\u00bb]$"),
 }
@@ -57,7 +57,7 @@ def parse(text: str, where: str, known: Iterable[str], decrypt: Callable[[str], 
     Raises SecretsError that lists every problem.
     """
     text = "\n".join([*text.splitlines(), ""])
-    start = _end_of(_NOTHING, text)
+    start = _end_of(_IGNORED, text)
     if start == len(text):
         raise SecretsError(f"{where}: is empty")
     parsed = _environment(text, where, known) if _LINE.match(text, start) else _mapping(text, where, decrypt)
@@ -89,14 +89,14 @@ def _environment(text: str, where: str, known: Iterable[str]) -> dict[str, str]:
 
 def _assignments(text: str, where: str) -> Iterator[tuple[str, str]]:
     """Yield the name and value of each NAME=value line."""
-    position = _end_of(_NOTHING, text)
+    position = _end_of(_IGNORED, text)
     while position < len(text):
         location = f"{where}: line {text.count(chr(10), 0, position) + 1}"
         line = _LINE.match(text, position)
         if line is None:
             raise SecretsError(f"{location}: is not in the format OWNER_NAME=value")
         yield line["name"], _value(line, location)
-        position = _end_of(_NOTHING, text, line.end())
+        position = _end_of(_IGNORED, text, line.end())
 
 
 def _end_of(pattern: re.Pattern[str], text: str, place: int = 0) -> int:
@@ -163,10 +163,10 @@ def _content(text: str, where: str, decrypt: Callable[[str], str]) -> Any:
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
         line = f" (line {min(mark.line + 1, text.count(chr(10)))})" if mark else ""
-        if isinstance(error, (problems.TwiceError, limits.LimitError)):
+        if isinstance(error, (problems.DuplicateKeyError, limits.LimitError)):
             raise SecretsError(f"{where}: {error.problem}{line}") from None
         # Omit the parser's message, which quotes the text around the error.
-        hint = problems.odd_space(text, mark)
+        hint = problems.describe_invalid_whitespace(text, mark)
         cause = f"is neither YAML nor OWNER_NAME=value lines{line}"
         raise SecretsError(f"{where}: {cause}{': ' * bool(hint)}{hint}") from None
 
@@ -181,14 +181,14 @@ def check(values: Mapping[str, str], policies: Mapping[str, Policy | None], wher
     errors += [
         f"{path}: {reason}"
         for path, value in values.items()
-        if path in policies and (reason := _shape(value, policies[path]))
+        if path in policies and (reason := _format_error(value, policies[path]))
     ]
     if errors:
         known = f". Declared: {', '.join(sorted(policies))}" if any(path not in policies for path in values) else ""
         raise SecretsError(f"{where}: {'; '.join(problems.abridged(sorted(errors)))}{known}")
 
 
-def _shape(value: str, policy: Policy | None) -> str:
+def _format_error(value: str, policy: Policy | None) -> str:
     """Return why a value does not match its policy, or an empty string."""
     if policy is None:
         return "" if value.startswith("-----BEGIN ") else "must be in PEM format"
@@ -202,7 +202,7 @@ def _shape(value: str, policy: Policy | None) -> str:
         return "" if _is_pem(value, certificate=policy.kind == "ca") else f"must be PEM ({_PEM[policy.kind]})"
     if any(ord(char) < 32 or ord(char) == 127 for char in value):
         return "contains a line break or another control character"
-    if typeset := next((description for description, form in _TYPESET.items() if form.search(value)), None):
+    if typeset := next((description for description, form in _TYPOGRAPHIC.items() if form.search(value)), None):
         return f"has {typeset}, as if copied from a web page; retype it"
     if policy.alphabet == "hex" and re.fullmatch("[0-9a-fA-F]+", value) is None:
         return "must be hexadecimal (alphabet: hex)"
@@ -223,13 +223,13 @@ _PEM = {"ec_key": "a private key", "ca": "a private key, then its certificate"}
 
 def _is_pem(value: str, *, certificate: bool) -> bool:
     try:
-        authority.public_part(value)
+        authority.public_key_pem(value)
         return not certificate or bool(x509.load_pem_x509_certificates(value.encode()))
     except (authority.PkiError, ValueError):
         return False
 
 
-def take_in(
+def merge_values(
     held: MutableMapping[str, Secret],
     owner: str,
     values: Mapping[str, str],

@@ -322,7 +322,7 @@ def _pem(kind: str, number: int | None = None) -> str:
     text = key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     ).decode()
-    return text + authority.own_certificate(key) if kind == "ca" else text
+    return text + authority.self_signed_certificate(key) if kind == "ca" else text
 
 
 def ssh_private_key(seed: bytes) -> str:

@@ -69,7 +69,7 @@ def plan(source: Content, target: Content, now: datetime, gone: Callable[[str], 
     )
 
 
-def carry(source: Store, target: Store, planned: Plan, *, remove: bool) -> None:
+def migrate(source: Store, target: Store, planned: Plan, *, remove: bool) -> None:
     """Copy the secrets, read them back and compare, then remove the source if requested. Raises SecretsError."""
     for owner in planned.copy:
         with source.transaction(owner) as stored:  # with the file backend, this blocks concurrent changes

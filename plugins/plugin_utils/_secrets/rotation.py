@@ -67,7 +67,7 @@ class Run:
         return max(last + 1, int(self.now.timestamp()))
 
 
-def obstacle(secret: Secret, *, served: bool = True) -> str:
+def why_not_rotatable(secret: Secret, *, served: bool = True) -> str:
     """Return why a secret cannot be rotated, or an empty string. served: a Holdfast service applies new values."""
     kind = secret.policy.rotation if secret.policy else "none"
     if kind == "none":
@@ -85,10 +85,10 @@ def begin(path: str, secret: Secret, value: str, rotation: str, run: Run) -> Sec
 
     Raises SecretsError if the secret cannot be rotated, or if another run is rotating it.
     """
-    if reason := obstacle(secret):
+    if reason := why_not_rotatable(secret):
         raise SecretsError(f"{path}: {reason}")
     if secret.journal:
-        return take(path, secret, run)
+        return acquire_lease(path, secret, run)
     journal = Journal(
         id=rotation,
         phase="prepared",
@@ -101,7 +101,7 @@ def begin(path: str, secret: Secret, value: str, rotation: str, run: Run) -> Sec
     return replace(secret, next=value, previous=None, retired=None, journal=journal)
 
 
-def take(path: str, secret: Secret, run: Run) -> Secret:
+def acquire_lease(path: str, secret: Secret, run: Run) -> Secret:
     """Acquire or renew the rotation's lease for this run. Raises SecretsError if another run holds it."""
     journal = _journal(path, secret)
     if journal.controller == run.controller:
@@ -123,7 +123,7 @@ def remaining(secret: Secret) -> tuple[str, ...]:
     return PHASES[PHASES.index(secret.journal.phase) + 1 :] if secret.journal else ()
 
 
-def at(secret: Secret, phase: str, controller: str) -> bool:
+def is_at_phase(secret: Secret, phase: str, controller: str) -> bool:
     """Return whether this controller is rotating the secret and the rotation is at this phase."""
     return secret.journal is not None and secret.journal.controller == controller and remaining(secret)[:1] == (phase,)
 
@@ -133,7 +133,7 @@ def enter(path: str, secret: Secret, phase: str, run: Run) -> Secret:
 
     Raises SecretsError if this is not the next phase, or if another run has taken over the rotation.
     """
-    journal = _mine(path, secret, run)
+    journal = _owned_journal(path, secret, run)
     if remaining(secret)[:1] != (phase,):
         raise SecretsError(
             f"{path}: '{journal.phase}' is followed by {remaining(secret)[:1] or 'the end'}, not '{phase}'"
@@ -164,7 +164,7 @@ def finish(path: str, secret: Secret, phase: str, run: Run) -> Secret:
 
 def close(path: str, secret: Secret, run: Run) -> Secret:
     """Delete the old value. Raises SecretsError if it has not yet been verified as rejected."""
-    _mine(path, secret, run)
+    _owned_journal(path, secret, run)
     if remaining(secret):
         raise SecretsError(f"{path}: cannot be closed before {', '.join(remaining(secret))}")
     return replace(secret, retired=None, journal=None)
@@ -175,7 +175,7 @@ def abort(path: str, secret: Secret, run: Run) -> Secret:
 
     Raises SecretsError if no rotation is in progress, or if the old value is already rejected.
     """
-    leased = take(path, secret, run)
+    leased = acquire_lease(path, secret, run)
     journal = _journal(path, leased)
     if journal.back:
         return leased
@@ -197,7 +197,7 @@ def abort(path: str, secret: Secret, run: Run) -> Secret:
     )
 
 
-def due(secret: Secret, now: datetime) -> bool:
+def is_due(secret: Secret, now: datetime) -> bool:
     """Return whether the secret's lifetime has passed or it is being rotated. Without a lifetime it never expires."""
     if secret.journal:
         return True
@@ -237,8 +237,8 @@ def accounts(user: str, secret: Secret, *, own: bool = False) -> list[Account]:
         return [Account(user, secret.current)]
     other = secret.next if secret.next is not None else secret.previous
     pairs = {
-        secret.slot: Account(_named(user, secret.slot, own), secret.current),
-        secret.other_slot: Account(_named(user, secret.other_slot, own), other, login=other is not None),
+        secret.slot: Account(_user_name(user, secret.slot, own), secret.current),
+        secret.other_slot: Account(_user_name(user, secret.other_slot, own), other, login=other is not None),
     }
     return [pairs[slot] for slot in sorted(pairs)]
 
@@ -253,10 +253,10 @@ def credential(user: str, secret: Secret, version: str = "current", *, own: bool
         return None
     if not alternates(secret):
         return Account(user, password)
-    return Account(_named(user, secret.slot if version == "current" else secret.other_slot, own), password)
+    return Account(_user_name(user, secret.slot if version == "current" else secret.other_slot, own), password)
 
 
-def _named(user: str, slot: str, own: bool) -> str:
+def _user_name(user: str, slot: str, own: bool) -> str:
     return user if own and slot == SLOTS[0] else f"{user}_{slot}"
 
 
@@ -265,7 +265,7 @@ def passwords(secret: Secret) -> list[str]:
     return secret.accepted()
 
 
-def selected(
+def select_secrets(
     held: Mapping[str, Secret], names: Iterable[str], now: datetime, served: Container[str], *, only_due: bool = False
 ) -> dict[str, Secret]:
     """Select the secrets to rotate, by path: either the named ones or all that are due.
@@ -273,13 +273,15 @@ def selected(
     served: the secrets that a Holdfast service applies. If a named secret cannot be rotated, this raises SecretsError
     that lists those that can.
     """
-    rotatable = {path: secret for path, secret in held.items() if not obstacle(secret, served=path in served)}
+    rotatable = {path: secret for path, secret in held.items() if not why_not_rotatable(secret, served=path in served)}
     if only_due:
-        return {path: secret for path, secret in rotatable.items() if due(secret, now)}
+        return {path: secret for path, secret in rotatable.items() if is_due(secret, now)}
     requested = list(dict.fromkeys(names))
     for path in requested:
         if path not in rotatable:
-            reason = obstacle(held[path], served=path in served) if path in held else "is not a secret of this site"
+            reason = (
+                why_not_rotatable(held[path], served=path in served) if path in held else "is not a secret of this site"
+            )
             raise SecretsError(f"{path}: {reason}; secrets that can be rotated: {', '.join(sorted(rotatable))}")
     return {path: rotatable[path] for path in requested}
 
@@ -290,7 +292,7 @@ def _journal(path: str, secret: Secret) -> Journal:
     return secret.journal
 
 
-def _mine(path: str, secret: Secret, run: Run) -> Journal:
+def _owned_journal(path: str, secret: Secret, run: Run) -> Journal:
     """Return the journal if this run holds the lease. Raises SecretsError otherwise."""
     journal = _journal(path, secret)
     if journal.controller != run.controller:

@@ -34,8 +34,12 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
     load,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import format_duration
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
+    InvalidError,
+    InvalidValueError,
+    Problem,
+)
 
 #: The backends, by the value of the variable `secrets_backend`.
 BACKENDS = ("files", "kv")
@@ -43,7 +47,7 @@ BACKENDS = ("files", "kv")
 
 def open_store(variables: Mapping[str, Any], templar: Any, loader: Any) -> Store:
     """Open the backend that `secrets_backend` selects in a host's variables. Raises SecretsError if misconfigured."""
-    refuse_as_settings(variables)
+    reject_overriding_facts(variables)
     return open_backend(str(templar.template(variables.get("secrets_backend")) or "files"), variables, templar, loader)
 
 
@@ -87,7 +91,7 @@ def passwords(variables: Mapping[str, Any], templar: Any, loader: Any) -> Passwo
     return Passwords(loader, str(Path(str(file)).expanduser()) if file else None)
 
 
-def of_all_hosts(directory: Path, variables: Mapping[str, Any], loader: Any) -> dict[str, Any]:
+def common_variables(directory: Path, variables: Mapping[str, Any], loader: Any) -> dict[str, Any]:
     """Return the variables common to all hosts, for the inventory plugin, which runs before Ansible reads most of them.
 
     directory: the inventory directory. variables: those that the plugin sets for all hosts; group_vars/all and
@@ -111,7 +115,7 @@ def preload(directory: Path, variables: Mapping[str, Any], loader: Any) -> None:
     needs a secret reports the error. The first two arguments are the same as for `common_variables`.
     """
     with contextlib.suppress(SecretsError, AnsibleError):
-        all_variables = of_all_hosts(directory, variables, loader)
+        all_variables = common_variables(directory, variables, loader)
         store = open_store(all_variables, Templar(loader, variables=all_variables), loader)
         for owner in store.owners():
             with contextlib.suppress(SecretsError):
@@ -130,7 +134,7 @@ def reader(variables: Mapping[str, Any], templar: Any, loader: Any) -> Iterator[
         yield lambda path: read_secret(store, path, extra, check=check)
     except (SecretsError, InvalidError) as error:
         raise AnsibleError(str(error)) from error
-    except UnfitError as error:
+    except InvalidValueError as error:
         raise AnsibleError(str(Problem("inventory", *error.args))) from None
 
 
@@ -160,7 +164,7 @@ def read_secret(
     policy = declared_policy(owner, name, extra)
     if check:
         return Secret(placeholder(f"{owner}/{name}", policy or Policy()), "", policy=policy)
-    raise SecretsError(f"{path}: is not in {store.describe(owner)}; {_who_makes(owner, name, policy)}")
+    raise SecretsError(f"{path}: is not in {store.describe(owner)}; {_creation_hint(owner, name, policy)}")
 
 
 def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]] | None = None) -> Policy | None:
@@ -189,7 +193,7 @@ def declared_policies(
     """
     catalogue = _catalogue()
     declared: dict[str, dict[str, Policy]] = {}
-    placed = catalogue.placed(name for name, hosts in groups.items() if hosts)
+    placed = catalogue.site_services(name for name, hosts in groups.items() if hosts)
     for secret in catalogue.secrets_of(service.name for service in placed):
         declared.setdefault(secret.owner, {})[secret.name] = _policy(secret)
     for owner, policies in extra.items():
@@ -237,7 +241,7 @@ def _policy(secret: SecretPolicy) -> Policy:
     return Policy(secret.length, secret.alphabet, lifetime, secret.rotation, secret.kind)
 
 
-def _who_makes(owner: str, name: str, policy: Policy | None) -> str:
+def _creation_hint(owner: str, name: str, policy: Policy | None) -> str:
     """Explain which task creates a missing secret, or how to declare the secret."""
     step = "the task holdfast.platform.secrets, the first in playbooks/site.yml,"
     if owner == "pki":

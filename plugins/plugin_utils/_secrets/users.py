@@ -12,7 +12,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
 
 
-def judged(where: str, declaration: Any, keys: Collection[str]) -> Mapping[str, Any]:
+def validate_user(where: str, declaration: Any, keys: Collection[str]) -> Mapping[str, Any]:
     """Return a user declaration if it names a secret and has only valid keys. where: its location, for messages.
 
     Raises SecretsError.

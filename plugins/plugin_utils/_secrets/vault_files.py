@@ -37,7 +37,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 # Seconds to wait for another writer. A transaction takes a few milliseconds.
 LOCK_WAIT = 10.0
 
-_PUT_BACK = "Nothing was changed; restore the file from version control or a backup"
+_RESTORE_HINT = "Nothing was changed; restore the file from version control or a backup"
 
 # Files decrypted by this process or, before the fork, by its parent: {(path, inode, mtime in ns, size): secrets}.
 _cache: dict[tuple[str, int, int, int], Mapping[str, Secret]] = {}
@@ -119,7 +119,9 @@ class VaultFiles:
                 data = path.read_bytes() if path.exists() else None
             except OSError as error:
                 raise SecretsError(f"{path}: cannot be changed: {error.strerror}") from error
-            before, vault_id, secret = self._decrypt(path, data) if data is not None else ({}, *self._new(path))
+            before, vault_id, secret = (
+                self._decrypt(path, data) if data is not None else ({}, *self._new_file_identity(path))
+            )
             stored = dict(before)
             yield stored
             if stored != before:
@@ -150,7 +152,7 @@ class VaultFiles:
         except OSError as error:
             raise SecretsError(f"{path}: cannot be removed: {error.strerror}") from error
 
-    def _new(self, path: Path) -> tuple[str, Any]:
+    def _new_file_identity(self, path: Path) -> tuple[str, Any]:
         """Return the vault ID and password for a new file. With several IDs, use that of the sibling files."""
         library = self.passwords.library(path)
         if self.passwords.file:
@@ -176,15 +178,15 @@ class VaultFiles:
         """Decrypt a file and return its secrets, its vault ID and the password that worked. Raises SecretsError."""
         if not is_encrypted(data):
             cause = "was truncated and is empty" if not data.strip() else "is not an Ansible Vault file"
-            raise SecretsError(f"{path}: {cause}. {_PUT_BACK}")
+            raise SecretsError(f"{path}: {cause}. {_RESTORE_HINT}")
         try:
             plain, _, secret = self.passwords.library(path).decrypt_and_get_vault_id(data)
         except AnsibleError as error:
             if not data.endswith(b"\n"):
-                raise SecretsError(f"{path}: was truncated, its last line is incomplete. {_PUT_BACK}") from error
-            if _body_broken(data):
+                raise SecretsError(f"{path}: was truncated, its last line is incomplete. {_RESTORE_HINT}") from error
+            if _is_body_malformed(data):
                 raise SecretsError(
-                    f"{path}: was truncated or altered, its body is not in Ansible Vault format. {_PUT_BACK}"
+                    f"{path}: was truncated or altered, its body is not in Ansible Vault format. {_RESTORE_HINT}"
                 ) from error
             raise SecretsError(
                 f"{path}: none of the vault passwords decrypts it. Either the password is wrong "
@@ -216,7 +218,7 @@ def _identity(data: bytes) -> str:
     return str(parse_vaulttext_envelope(data)[3]) if is_encrypted(data) else ""
 
 
-def _body_broken(data: bytes) -> bool:
+def _is_body_malformed(data: bytes) -> bool:
     """Return whether the part after the header is malformed, regardless of the password.
 
     The format is the hex encoding of the salt, HMAC and AES-CTR ciphertext, each itself in hex, in 16-byte blocks

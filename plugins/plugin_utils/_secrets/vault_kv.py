@@ -50,14 +50,14 @@ _tokens: dict[Settings, str] = {}
 # The key that encrypts the file exists only in the memory of the run's processes.
 _RUN_KEY = Fernet.generate_key()
 
-Answer = TypeVar("Answer")
+Response = TypeVar("Response")
 
 
 class _DeniedError(SecretsError):
     """The token is invalid, or its policies do not allow the request."""
 
 
-class _GoneError(SecretsError):
+class _UnavailableError(SecretsError):
     """The server did not respond or returned a server error. The request may or may not have been applied."""
 
 
@@ -92,7 +92,7 @@ class Settings:
         settings = cls(**{"url": "", "path": f"holdfast/{site}", **configured})
         address = urlsplit(settings.url)
         if not address.hostname or not (
-            address.scheme == "https" or (address.scheme == "http" and _loopback(address.hostname))
+            address.scheme == "https" or (address.scheme == "http" and _is_loopback(address.hostname))
         ):
             raise SecretsError("secrets_kv.url: must be https://host:port; http:// is only for localhost (127.0.0.1)")
         for key in ("mount", "path"):
@@ -115,7 +115,7 @@ class VaultKV:
 
     def read(self, owner: str) -> Mapping[str, Secret]:
         """Return all of an owner's secrets by name, from this run's cache if possible."""
-        cached = self._known(owner)
+        cached = self._cached(owner)
         if cached is None:
             cached = _cache[self.settings, owner] = self._fetch(owner)[0]
         return cached
@@ -131,12 +131,12 @@ class VaultKV:
         yield stored
         if stored != before:
             self._write(owner, stored, version)
-        self._remember(owner, stored)
+        self._update_cache(owner, stored)
 
     def owners(self) -> list[str]:
         """Return the sorted names of the owners that have secrets."""
         try:
-            body = self._ask("", lambda client: client.secrets.kv.v2.list_secrets(self._path(), self._mount))
+            body = self._request("", lambda client: client.secrets.kv.v2.list_secrets(self._path(), self._mount))
         except hvac.exceptions.InvalidPath:
             self._check_mount()
             return []
@@ -145,10 +145,10 @@ class VaultKV:
     def remove(self, owner: str) -> None:
         """Delete the owner's entry with all of its versions."""
         path = self._path(owner)
-        self._ask(
+        self._request(
             owner, lambda client: client.secrets.kv.v2.delete_metadata_and_all_versions(path, mount_point=self._mount)
         )
-        self._remember(owner, {})
+        self._update_cache(owner, {})
 
     @property
     def _mount(self) -> str:
@@ -162,7 +162,7 @@ class VaultKV:
         """Fetch an owner's secrets and the entry's version, which is 0 if the entry does not exist."""
         path, where = self._path(owner), self.describe(owner)
         try:
-            body = self._ask(
+            body = self._request(
                 owner,
                 lambda client: client.secrets.kv.v2.read_secret_version(
                     path, mount_point=self._mount, raise_on_deleted_version=True
@@ -192,7 +192,7 @@ class VaultKV:
         path, where = self._path(owner), self.describe(owner)
         data = {name: held[name].as_data() for name in sorted(held)}
         try:
-            self._ask(
+            self._request(
                 owner,
                 lambda client: client.secrets.kv.v2.create_or_update_secret(
                     path, data, cas=version, mount_point=self._mount
@@ -207,10 +207,10 @@ class VaultKV:
             raise SecretsError(f"{where}: the server rejected the write: {error.args[0]}") from None
         except hvac.exceptions.InvalidPath:
             raise SecretsError(f"{where}: the path to write to does not exist; check secrets_kv.mount") from None
-        except _GoneError as error:
-            self._look_again(owner, held, error)
+        except _UnavailableError as error:
+            self._check_write_outcome(owner, held, error)
 
-    def _look_again(self, owner: str, held: Mapping[str, Secret], error: _GoneError) -> None:
+    def _check_write_outcome(self, owner: str, held: Mapping[str, Secret], error: _UnavailableError) -> None:
         """Determine whether a write that got no response was applied."""
         try:
             actual = self._fetch(owner)[0]
@@ -227,7 +227,7 @@ class VaultKV:
         body: Any = None
         # The server responds with "forbidden" for a mount that does not exist.
         with contextlib.suppress(hvac.exceptions.InvalidPath, _DeniedError):
-            body = self._ask("", lambda client: client.adapter.get(f"/v1/sys/internal/ui/mounts/{self._mount}"))
+            body = self._request("", lambda client: client.adapter.get(f"/v1/sys/internal/ui/mounts/{self._mount}"))
         mount_info = body["data"] if body else {}
         if mount_info.get("type") != "kv" or (mount_info.get("options") or {}).get("version") != "2":
             description = (
@@ -238,7 +238,7 @@ class VaultKV:
                 f"(found {description}); create one with `vault secrets enable -path={self._mount} -version=2 kv`"
             )
 
-    def _known(self, owner: str) -> Mapping[str, Secret] | None:
+    def _cached(self, owner: str) -> Mapping[str, Secret] | None:
         """Return an owner's cached secrets, or None if this run has not read them."""
         try:
             plain = json.loads(Fernet(_RUN_KEY).decrypt(self._file(owner).read_bytes()))
@@ -246,9 +246,9 @@ class VaultKV:
             return _cache.get((self.settings, owner))
         return {name: Secret.of(entry, name) for name, entry in plain.items()}
 
-    def _remember(self, owner: str, held: Mapping[str, Secret]) -> None:
+    def _update_cache(self, owner: str, held: Mapping[str, Secret]) -> None:
         """Update the cache of an owner's secrets for all workers of this run."""
-        if self._known(owner) == held:
+        if self._cached(owner) == held:
             return
         _cache[self.settings, owner] = dict(held)
         data = json.dumps({name: secret.as_data() for name, secret in held.items()}).encode()
@@ -265,7 +265,7 @@ class VaultKV:
         name = hashlib.sha256(repr((astuple(self.settings), owner)).encode()).hexdigest()[:16]
         return Path(str(C.DEFAULT_LOCAL_TMP)) / f"holdfast-{name}.secrets"
 
-    def _ask(self, owner: str, call: Callable[[Any], Answer]) -> Answer:
+    def _request(self, owner: str, call: Callable[[Any], Response]) -> Response:
         """Send one request. Raises SecretsError, _UnavailableError, or hvac's InvalidPath and InvalidRequest."""
         where = self.describe(owner) if owner else f"{self._mount}/{self._path()} at {self.settings.url}"
         try:
@@ -282,17 +282,17 @@ class VaultKV:
         except hvac.exceptions.Forbidden:
             raise _DeniedError(f"{where}: permission denied. {self._why_forbidden()}. Nothing was changed") from None
         except hvac.exceptions.VaultDown:
-            raise _GoneError(f"{where}: the server is sealed or out of service; check `vault status`") from None
+            raise _UnavailableError(f"{where}: the server is sealed or out of service; check `vault status`") from None
         except hvac.exceptions.VaultNotInitialized:
             raise SecretsError(f"{where}: the server was never initialized; check `vault status`") from None
         except hvac.exceptions.VaultError as error:
-            raise _GoneError(f"{where}: the server returned an error: {error.args[0]}") from None
+            raise _UnavailableError(f"{where}: the server returned an error: {error.args[0]}") from None
         except requests.exceptions.SSLError as error:
             raise SecretsError(
                 f"{where}: the server's certificate cannot be verified with secrets_kv.ca_file: {_reason(error)}"
             ) from None
         except OSError as error:  # a requests or network error, or a missing ca_file
-            raise _GoneError(f"{where}: the server does not respond: {_reason(error)}") from None
+            raise _UnavailableError(f"{where}: the server does not respond: {_reason(error)}") from None
 
     def _why_forbidden(self) -> str:
         """Distinguish an invalid token from an overly restrictive policy."""
@@ -319,7 +319,7 @@ class VaultKV:
             client = hvac.Client(
                 url=settings.url,
                 # Bypass proxies for localhost: they would see the plaintext traffic, including the token.
-                proxies={"no_proxy": host} if _loopback(host) else None,
+                proxies={"no_proxy": host} if _is_loopback(host) else None,
                 token=credentials.get("token") or _tokens.get(settings, ""),
                 verify=verify,
                 timeout=TIMEOUT,
@@ -367,7 +367,7 @@ class VaultKV:
         return dict(content)
 
 
-def _loopback(host: str) -> bool:
+def _is_loopback(host: str) -> bool:
     try:
         return ipaddress.ip_address(host).is_loopback
     except ValueError:

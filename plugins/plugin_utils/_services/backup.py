@@ -80,14 +80,14 @@ def repositories(
             "port": port,
             "user": account(service),
             "path": PATH,
-            "known_hosts": [f"{_known_as(host['address'], port)} {key}" for key in keys],
+            "known_hosts": [f"{_known_hosts_name(host['address'], port)} {key}" for key in keys],
             "every": int(every.total_seconds()),
         }
         for host in hosts
     ]
 
 
-def _known_as(address: str, port: int) -> str:
+def _known_hosts_name(address: str, port: int) -> str:
     """Return a server's name in known_hosts. ssh includes the port only if it is not 22."""
     return address if port == 22 else f"[{address}]:{port}"
 
@@ -96,7 +96,7 @@ def rotating(services: Iterable[str], store: Store, phase: str, controller: str)
     """Return the keys of these services and of the backup stores that this controller is rotating in this phase."""
     keys = [(STORE, "host_key"), *((service, KEY) for service in services)]
     secrets = [(owner, name, store.read(owner).get(name)) for owner, name in keys]
-    return [f"{owner}/{name}" for owner, name, key in secrets if key and rotation.at(key, phase, controller)]
+    return [f"{owner}/{name}" for owner, name, key in secrets if key and rotation.is_at_phase(key, phase, controller)]
 
 
 @dataclass(frozen=True)
@@ -112,7 +112,9 @@ class Keys:
     paths: Sequence[str]
 
 
-def trials(keys: Keys, phase: str, hosts: Sequence[Mapping[str, str]], port: int) -> dict[str, list[dict[str, Any]]]:
+def login_checks(
+    keys: Keys, phase: str, hosts: Sequence[Mapping[str, str]], port: int
+) -> dict[str, list[dict[str, Any]]]:
     """Return the test logins that a rotation requires from a member to every backup store: {accepted, refused}.
 
     A backup store has one host key at a time, so the new key is tested at `drained`, while rollback is still possible.
@@ -138,7 +140,9 @@ def trials(keys: Keys, phase: str, hosts: Sequence[Mapping[str, str]], port: int
                 "user": account(keys.service),
                 "key": key,
                 "known_hosts": [
-                    f"{_known_as(host['address'], port)} {ssh_public_key(value)}" for value in server_keys if value
+                    f"{_known_hosts_name(host['address'], port)} {ssh_public_key(value)}"
+                    for value in server_keys
+                    if value
                 ],
             }
             for due, key, server_keys in logins

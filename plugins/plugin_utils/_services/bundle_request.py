@@ -88,7 +88,7 @@ def assemble(
     Patterns override the defaults in the order written, and an exact path overrides patterns. Raises BundleError.
     """
     base = {**DEFAULTS, **_checked("defaults", defaults, COMMON_KEYS)}
-    exact, patterns = _sort_keys(found, files)
+    exact, patterns = _split_patterns(found, files)
     entries = {}
     for path in sorted({*found, *exact}):
         settings = dict(base)
@@ -96,10 +96,10 @@ def assemble(
             if fnmatch.fnmatchcase(path, pattern):
                 settings.update(overrides)
         settings.update(exact.get(path, {}))
-        if not _truth(f"files[{path}].when", settings.pop("when", True)):
+        if not _boolean(f"files[{path}].when", settings.pop("when", True)):
             continue
         source = _source(path, settings, found.get(path), root)
-        entries[path] = Entry(source, want(path, settings))
+        entries[path] = Entry(source, attributes(path, settings))
     return entries
 
 
@@ -108,7 +108,7 @@ def directories(declared: Mapping[str, Mapping[str, Any] | None]) -> dict[str, d
     result = {}
     for path in sorted(declared):
         settings = _checked(f"directories[{path}]", declared[path] or {}, COMMON_KEYS)
-        result[_host_path("directories", path)] = want(path, {**DIRECTORY_DEFAULTS, **settings})
+        result[_host_path("directories", path)] = attributes(path, {**DIRECTORY_DEFAULTS, **settings})
     return result
 
 
@@ -143,7 +143,7 @@ def check_limits(options: Mapping[str, Any]) -> None:
         raise BundleError("generation requires state: rolled_back.")
 
 
-def want(path: str, settings: Mapping[str, Any]) -> dict[str, Any]:
+def attributes(path: str, settings: Mapping[str, Any]) -> dict[str, Any]:
     """Return a path's attributes for the host: owner, group, mode (numeric), unit and effect. Raises BundleError."""
     mode = settings["mode"]
     if not isinstance(mode, str) or not MODE.fullmatch(mode):
@@ -158,7 +158,7 @@ def want(path: str, settings: Mapping[str, Any]) -> dict[str, Any]:
     return {"owner": owner, "group": group, "mode": int(mode, 8), "unit": unit, "effect": effect}
 
 
-def _sort_keys(
+def _split_patterns(
     discovered: Mapping[str, Source], files: Mapping[str, Mapping[str, Any] | None]
 ) -> tuple[dict[str, dict[str, Any]], dict[str, dict[str, Any]]]:
     """Split the settings into exact paths and patterns. A key with * ? [ is a pattern unless a source has that path."""
@@ -169,7 +169,11 @@ def _sort_keys(
         if key in discovered or not re.search(r"[*?\[]", key):
             path = _host_path("files", key)
             source_keys = {"content", "base64", "template"} & set(settings)
-            if path not in discovered and not source_keys and _truth(f"files[{key}].when", settings.get("when", True)):
+            if (
+                path not in discovered
+                and not source_keys
+                and _boolean(f"files[{key}].when", settings.get("when", True))
+            ):
                 raise BundleError(
                     f"files[{key}]: there is no template or file with this path{_nearest(key, discovered)}, "
                     "and none of content, base64 and template is set."
@@ -233,7 +237,7 @@ def _nearest(key: str, valid: Iterable[str]) -> str:
     return f" (did you mean {close[0]}?)" if close else ""
 
 
-def _truth(where: str, value: Any) -> bool:
+def _boolean(where: str, value: Any) -> bool:
     if isinstance(value, bool):
         return value
     text = str(value).lower()

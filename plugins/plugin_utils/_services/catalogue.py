@@ -31,13 +31,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     Problem,
     nearest,
     read,
-    structure,
+    schema_problems,
 )
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 COLLECTION = "holdfast.platform"
 #: Role directories added by the run's site file. They are registered before Ansible forks its workers.
-_brought: dict[Path, None] = {}
+_site_role_directories: dict[Path, None] = {}
 TIERS = ("edge", "app", "data", "ops")
 # Names reserved by a flow's `from` or by Ansible.
 RESERVED = frozenset({"admin", "backups", "clients", "pods", "site", "all", "ungrouped"})
@@ -253,7 +253,7 @@ class Service:
     leader: Endpoint | None = None
     connect: Connect | None = None
 
-    def at(self, verb: str) -> str:
+    def host_pattern(self, verb: str) -> str:
         """Return the host pattern of an operation, or an empty string if another service calls the operation.
 
         An ordinary inventory has no group for a service that runs on every host.
@@ -265,23 +265,23 @@ class Service:
         """Return `owner/name` for a secret in the descriptor, which may belong to this service or to another."""
         return secret if "/" in secret else f"{self.name}/{secret}"
 
-    def concerns(self, groups: Container[str]) -> bool:
+    def is_in_inventory(self, groups: Container[str]) -> bool:
         """Return whether an inventory with these groups includes this service."""
-        return self.useful(groups.__contains__) if self.everywhere else self.name in groups
+        return self.is_needed(groups.__contains__) if self.everywhere else self.name in groups
 
-    def useful(self, has: Callable[[str], bool]) -> bool:
+    def is_needed(self, has: Callable[[str], bool]) -> bool:
         """Return whether a site needs this service, which runs on every host.
 
         It does if the site has any service listed in `everywhere` or, without a list, all services in `connects`.
         """
         return any(map(has, self.beside)) if self.beside else all(map(has, self.connects))
 
-    def spreads(self, site: Container[str]) -> bool:
+    def runs_on_all_hosts(self, site: Container[str]) -> bool:
         """Return whether this service runs on all hosts of a site with these groups."""
-        return self.everywhere and (not self.beside or self.useful(site.__contains__))
+        return self.everywhere and (not self.beside or self.is_needed(site.__contains__))
 
     @property
-    def entrance(self) -> Endpoint | None:
+    def health_endpoint(self) -> Endpoint | None:
         """The endpoint that shows whether a member is serving, or None for a service without clients."""
         return self.probe or self.login
 
@@ -314,7 +314,7 @@ class Catalogue:
         """Return the services that support an operation, in play order. Removal runs in reverse dependency order."""
         ordered = [self.services[name] for name in self.order()]
         supported = [one for one in ordered if verb in one.verbs or (verb == "rotate" and one.rotates)]
-        supported = [one for one in supported if one.at(verb)]
+        supported = [one for one in supported if one.host_pattern(verb)]
         if verb == "remove":
             supported.reverse()
         late = {one.name for one in ordered if verb in one.last}
@@ -345,7 +345,7 @@ class Catalogue:
             raise CatalogueError([Problem(self.files[service], "ports", port, "unknown port", nearest(port, ports))])
         return (overrides or {}).get(service, {}).get(port, ports[port].number)
 
-    def judge_ports(self, overrides: Mapping[str, Mapping[str, int]], file: str, key: str) -> list[Problem]:
+    def validate_port_overrides(self, overrides: Mapping[str, Mapping[str, int]], file: str, key: str) -> list[Problem]:
         """Return the problems of a site's port overrides. `file` and `key` are their location."""
         problems = []
         for service, numbers in overrides.items():
@@ -364,7 +364,7 @@ class Catalogue:
                     problems.append(Problem(file, f"{key}.{service}.{port}", numbers[port], reason, fix))
         return problems
 
-    def clashes(self, services: Iterable[Service], overrides: Mapping[str, Mapping[str, int]]) -> list[str]:
+    def port_conflicts(self, services: Iterable[Service], overrides: Mapping[str, Mapping[str, int]]) -> list[str]:
         """Describe the port conflicts between these services on one host."""
         taken: dict[tuple[int, str], str] = {}
         clashes = []
@@ -377,14 +377,14 @@ class Catalogue:
                     clashes.append(f"{other} and {name} both listen on {port.protocol} port {number}")
         return clashes
 
-    def placed(self, groups: Iterable[str]) -> list[Service]:
+    def site_services(self, groups: Iterable[str]) -> list[Service]:
         """Return the services of an inventory with these groups, including those that run on every host."""
         named = set(groups)
-        return self.carried(named, named)
+        return self.host_services(named, named)
 
-    def carried(self, groups: Container[str], site: Container[str]) -> list[Service]:
+    def host_services(self, groups: Container[str], site: Container[str]) -> list[Service]:
         """Return the services of a host in `groups`, at a site that has the groups in `site`."""
-        return [service for name, service in self.services.items() if name in groups or service.spreads(site)]
+        return [service for name, service in self.services.items() if name in groups or service.runs_on_all_hosts(site)]
 
     def secrets_of(self, services: Iterable[str]) -> list[SecretPolicy]:
         """Return the policies of all secrets that these services own, by owner and name.
@@ -395,7 +395,7 @@ class Catalogue:
 
     def backed_up(self, groups: Iterable[str]) -> list[Service]:
         """Return the services that have backups in an inventory with these groups."""
-        return [service for service in self.placed(groups) if service.backup]
+        return [service for service in self.site_services(groups) if service.backup]
 
     def certificates_of(self, service: str) -> tuple[Certificate, ...]:
         """Return the certificates that every member of a service has.
@@ -413,20 +413,20 @@ def load(roots: Sequence[Path] | None = None, *, check: bool = True) -> Catalogu
 
     :raises CatalogueError: with every problem of every descriptor.
     """
-    directories = (ROLES, *_others(), *_brought) if roots is None else tuple(roots)
+    directories = (ROLES, *_external_role_directories(), *_site_role_directories) if roots is None else tuple(roots)
     if check:
         _check(directories)
-    return _built(directories)
+    return _build_catalog(directories)
 
 
-def bring(roles: Path) -> None:
+def add_role_directory(roles: Path) -> None:
     """Add the services in a role directory to the catalog, unless Ansible already searches that directory."""
-    if roles.resolve() not in {other.resolve() for other in _others()}:
-        _brought[roles] = None
+    if roles.resolve() not in {other.resolve() for other in _external_role_directories()}:
+        _site_role_directories[roles] = None
 
 
 @cache
-def _others() -> tuple[Path, ...]:
+def _external_role_directories() -> tuple[Path, ...]:
     """Return the role directories of other collections, and Ansible's role search path."""
     places = AnsibleCollectionConfig.collection_paths if AnsibleCollectionConfig.collection_finder else ()
     directories = [path for place in places for path in Path(place).glob("ansible_collections/*/*/roles")]
@@ -480,12 +480,12 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
 
 
 @cache
-def _built(roots: tuple[Path, ...]) -> Catalogue:
+def _build_catalog(roots: tuple[Path, ...]) -> Catalogue:
     descriptors = _read(roots)
     try:
         services = {name: _service(name, one) for name, one in descriptors.items()}
     except (KeyError, TypeError, ValueError, AttributeError):  # malformed: let schema validation report the cause
-        _refuse(_structure(descriptors))
+        _raise_problems(_schema_problems(descriptors))
         raise
     logins = dict.fromkeys(
         one.path(name)
@@ -502,17 +502,19 @@ def _built(roots: tuple[Path, ...]) -> Catalogue:
 
 @cache
 def _check(roots: tuple[Path, ...]) -> None:
-    _refuse(_structure(_read(roots)))
-    catalogue = _built(roots)
-    _refuse([problem for service in catalogue.services.values() for problem in _judged(catalogue, service)])
-    _refuse(list(_cycles(catalogue)))
+    _raise_problems(_schema_problems(_read(roots)))
+    catalogue = _build_catalog(roots)
+    _raise_problems(
+        [problem for service in catalogue.services.values() for problem in _validate_service(catalogue, service)]
+    )
+    _raise_problems(list(_cycles(catalogue)))
 
 
-def _structure(descriptors: Mapping[str, _Descriptor]) -> list[Problem]:
-    return [problem for one in descriptors.values() for problem in structure(one.document, "service", one.file)]
+def _schema_problems(descriptors: Mapping[str, _Descriptor]) -> list[Problem]:
+    return [problem for one in descriptors.values() for problem in schema_problems(one.document, "service", one.file)]
 
 
-def _refuse(problems: list[Problem]) -> None:
+def _raise_problems(problems: list[Problem]) -> None:
     if problems:
         raise CatalogueError(problems)
 
@@ -596,7 +598,7 @@ def _metrics(spec: Mapping[str, Any]) -> Iterator[Metrics]:
         )
 
 
-def _judged(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
+def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
     """Validate a descriptor's references to other services, and to its own ports and secrets."""
     file, services = catalogue.files[service.name], catalogue.services
     if service.name in RESERVED:
@@ -629,11 +631,11 @@ def _judged(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
     for number, path in enumerate(service.reads):
         if path not in owned:
             yield Problem(file, f"reads[{number}]", path, "unknown secret", nearest(path, owned))
-    yield from _judged_ports(catalogue, service)
-    yield from _judged_clients(catalogue, service)
+    yield from _validate_ports(catalogue, service)
+    yield from _validate_connects(catalogue, service)
 
 
-def _judged_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
+def _validate_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
     file, ports = catalogue.files[service.name], service.ports
     peers = {*catalogue.services, *(f"tier/{tier}" for tier in TIERS), "admin", "backups", "clients", "pods", "site"}
     numbers: dict[tuple[int, str], str] = {}
@@ -669,7 +671,7 @@ def _key(endpoint: Metrics) -> str:
     return f"metrics.{endpoint.name}" if endpoint.name else "metrics"
 
 
-def _judged_clients(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
+def _validate_connects(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
     file = catalogue.files[service.name]
     for other, names in service.connects.items():
         if other not in catalogue.services:
@@ -687,7 +689,7 @@ def _judged_clients(catalogue: Catalogue, service: Service) -> Iterator[Problem]
 def _cycles(catalogue: Catalogue) -> Iterator[Problem]:
     """Find dependency cycles. Each cycle is reported once, for its alphabetically first service."""
     for name in catalogue.services:
-        cycle = _way_back(catalogue, name)
+        cycle = _shortest_cycle(catalogue, name)
         if cycle and min(cycle) == name:
             chain = " after ".join([*cycle, name])
             after = list(catalogue.services[name].after)
@@ -696,7 +698,7 @@ def _cycles(catalogue: Catalogue) -> Iterator[Problem]:
             )
 
 
-def _way_back(catalogue: Catalogue, start: str) -> list[str]:
+def _shortest_cycle(catalogue: Catalogue, start: str) -> list[str]:
     """Return the shortest `after` cycle through a service, without repeating the start, or [] if there is none."""
     paths = [[start]]
     seen: set[str] = set()

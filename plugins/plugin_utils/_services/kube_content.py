@@ -17,7 +17,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     InvalidError,
     Problem,
     nearest,
-    structure,
+    schema_problems,
 )
 
 Object = dict[str, Any]
@@ -30,7 +30,7 @@ _ZONE, _REGION, _POOL = "topology.kubernetes.io/zone", "topology.kubernetes.io/r
 #: kubeadm and kubelets expect the cluster DNS at the tenth address of the Service CIDR.
 _DNS = 10
 #: Default autoscaler utilization targets, in percent of the pods' resource requests.
-_LOAD = {"cpu": 70, "memory": 80}
+_TARGET_UTILIZATION = {"cpu": 70, "memory": 80}
 _RBAC = "rbac.authorization.k8s.io"
 _SECURITY = {"enforce": "baseline", "audit": "restricted", "warn": "restricted"}
 
@@ -44,37 +44,39 @@ def content(declared: Mapping[str, Any], hosts: Sequence[Mapping[str, str]], poo
 
     :raises InvalidError: lists every invalid key and how to fix it.
     """
-    problems = structure(declared, "kubernetes_content", _FILE)
+    problems = schema_problems(declared, "kubernetes_content", _FILE)
     if not problems:
-        problems = list(_meaning(declared, [host["name"] for host in hosts], pools))
+        problems = list(_semantic_problems(declared, [host["name"] for host in hosts], pools))
     if problems:
         raise InvalidError(problems)
     return {
         "nodes": {host["name"]: _node(declared, host, pools.get(host["name"], "")) for host in hosts},
         "identities": {host["name"]: sorted({host["name"], host["fqdn"], host["address"]}) for host in hosts},
         "objects": [
-            *_priority_classes(_given(declared, "priority_classes")),
-            *_storage_classes(_given(declared, "storage_classes")),
+            *_priority_classes(_variable(declared, "priority_classes")),
+            *_storage_classes(_variable(declared, "storage_classes")),
             *map(_volume, declared.get(f"{_PREFIX}local_volumes") or ()),
-            *_namespaces(_given(declared, "namespaces")),
-            *_access(_given(declared, "access")),
+            *_namespaces(_variable(declared, "namespaces")),
+            *_role_bindings(_variable(declared, "access")),
         ],
         "dns_address": str(ip_network(declared[f"{_PREFIX}service_network"])[_DNS]),
     }
 
 
-def _given(declared: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+def _variable(declared: Mapping[str, Any], name: str) -> Mapping[str, Any]:
     return declared.get(f"{_PREFIX}{name}") or {}
 
 
-def _meaning(declared: Mapping[str, Any], names: Sequence[str], pools: Mapping[str, str]) -> Iterator[Problem]:
+def _semantic_problems(
+    declared: Mapping[str, Any], names: Sequence[str], pools: Mapping[str, str]
+) -> Iterator[Problem]:
     """Yield the problems that the schema cannot detect."""
     network = declared[f"{_PREFIX}service_network"]
-    if not _large_enough(network):
+    if not _is_large_enough(network):
         fix = "use a network with at least 16 addresses, such as 10.96.0.0/16"
         yield Problem(_FILE, f"{_PREFIX}service_network", network, "not a usable network", fix)
     for part, known in (("pools", sorted({pools[name] for name in names if name in pools})), ("nodes", names)):
-        for name, settings in _given(declared, part).items():
+        for name, settings in _variable(declared, part).items():
             key = f"{_PREFIX}{part}.{name}"
             if name not in known:
                 yield Problem(
@@ -82,7 +84,7 @@ def _meaning(declared: Mapping[str, Any], names: Sequence[str], pools: Mapping[s
                 )
             for label in {_ZONE, _REGION, _POOL} & set(settings.get("labels") or ()):
                 yield Problem(_FILE, f"{key}.labels.{label}", None, "the site sets this label", "remove it")
-    classes, paths = _given(declared, "storage_classes"), set()
+    classes, paths = _variable(declared, "storage_classes"), set()
     defaults = [name for name, settings in classes.items() if settings.get("default")]
     if len(defaults) > 1:
         yield Problem(_FILE, f"{_PREFIX}storage_classes", defaults, "more than one default class", "keep only one")
@@ -99,7 +101,7 @@ def _meaning(declared: Mapping[str, Any], names: Sequence[str], pools: Mapping[s
         paths.add(_slug(*location))
 
 
-def _large_enough(network: str) -> bool:
+def _is_large_enough(network: str) -> bool:
     try:
         return ip_network(network).num_addresses > _DNS
     except ValueError:
@@ -108,7 +110,7 @@ def _large_enough(network: str) -> bool:
 
 def _node(declared: Mapping[str, Any], host: Mapping[str, str], pool: str) -> Object:
     """Merge the pool's settings with the node's, which take precedence. Taints are identified by key and effect."""
-    layers = [_given(declared, "pools").get(pool) or {}, _given(declared, "nodes").get(host["name"]) or {}]
+    layers = [_variable(declared, "pools").get(pool) or {}, _variable(declared, "nodes").get(host["name"]) or {}]
     site = {_ZONE: host["zone"], _REGION: declared[f"{_PREFIX}region"], _POOL: pool}
     labels, annotations = (
         {k: v for layer in layers for k, v in (layer.get(part) or {}).items()} for part in ("labels", "annotations")
@@ -180,15 +182,17 @@ def _namespaces(namespaces: Mapping[str, Any]) -> Iterator[Object]:
         if settings.get("limits"):
             limit = {"type": "Container", **settings["limits"]}
             yield _manifest("v1", "LimitRange", "containers", name, spec={"limits": [limit]})
-        yield from _access(settings.get("access") or {}, name)
+        yield from _role_bindings(settings.get("access") or {}, name)
         yield from _policies(name, settings)
         for budget, spec in (settings.get("disruption_budgets") or {}).items():
             yield _manifest("policy/v1", "PodDisruptionBudget", budget, name, spec=dict(spec))
         for target, spec in (settings.get("autoscalers") or {}).items():
-            yield _manifest("autoscaling/v2", "HorizontalPodAutoscaler", target, name, spec=_scaling(target, spec))
+            yield _manifest(
+                "autoscaling/v2", "HorizontalPodAutoscaler", target, name, spec=_autoscaler_spec(target, spec)
+            )
 
 
-def _access(groups: Mapping[str, Sequence[str]], namespace: str = "") -> Iterator[Object]:
+def _role_bindings(groups: Mapping[str, Sequence[str]], namespace: str = "") -> Iterator[Object]:
     """Yield role bindings, namespaced or cluster-wide. The prefix avoids built-in bindings named after their role."""
     for role, members in groups.items():
         subjects = [{"apiGroup": _RBAC, "kind": "Group", "name": member} for member in members]
@@ -197,14 +201,14 @@ def _access(groups: Mapping[str, Sequence[str]], namespace: str = "") -> Iterato
         yield _manifest(f"{_RBAC}/v1", kind, f"site:{role}", namespace, **fields)
 
 
-def _scaling(target: str, settings: Mapping[str, Any]) -> Object:
+def _autoscaler_spec(target: str, settings: Mapping[str, Any]) -> Object:
     """Return the autoscaler spec for the named Deployment, scaling on CPU and memory unless metrics are set."""
     metrics = [
         {
             "type": "Resource",
             "resource": {"name": name, "target": {"type": "Utilization", "averageUtilization": percent}},
         }
-        for name, percent in _LOAD.items()
+        for name, percent in _TARGET_UTILIZATION.items()
     ]
     deployment = {"apiVersion": "apps/v1", "kind": "Deployment", "name": target}
     return {"scaleTargetRef": deployment, "metrics": metrics, **settings}

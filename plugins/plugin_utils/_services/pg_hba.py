@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
 
 _KEYS = ("type", "database", "user", "sources", "method", "options")
 #: Allowed methods by connection type. Unencrypted connections can only be rejected, and `trust` is never allowed.
@@ -47,7 +47,7 @@ def _rows(where: str, rule: Any) -> Iterator[tuple[str, str, str, str, str]]:
     if isinstance(sources, str) or bool(sources) == (kind == "local"):
         raise ValueError(f"{where}: sources must be a list, empty for type local and non-empty for other types")
     options = "".join(f" {name}={_quote(where, str(value))}" for name, value in (rule.get("options") or {}).items())
-    database, user = (_words(where, rule.get(key, "all")) for key in ("database", "user"))
+    database, user = (_name_list(where, rule.get(key, "all")) for key in ("database", "user"))
     for source in sources or [""]:
         for network in _networks(where, source):
             yield kind, database, user, network, f"{method}{options}"
@@ -57,13 +57,13 @@ def _networks(where: str, source: Any) -> list[str]:
     """Convert an address, network or range to CIDR networks; an empty source stays empty."""
     try:
         return [str(ipaddress.ip_network(one)) for one in networks.parse(source, where)] if source else [""]
-    except UnfitError as error:
+    except InvalidValueError as error:
         raise ValueError(
             f"{where}: source {source!r} is not an address or network: {'; '.join(error.args[2:])}"
         ) from None
 
 
-def _words(where: str, value: Any) -> str:
+def _name_list(where: str, value: Any) -> str:
     names = [value] if isinstance(value, str) else value
     if not isinstance(names, Sequence) or not names or not all(isinstance(name, str) and name for name in names):
         raise ValueError(f"{where}: {value!r} must be a name or a list of names")

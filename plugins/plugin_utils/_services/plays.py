@@ -14,9 +14,12 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem, nearest
 
 #: Ansible's special tags, and the operations that accept any task tag.
-SPECIAL, ANY = frozenset({"all", "always", "never", "tagged", "untagged"}), frozenset({"main", "verify", "rotate"})
+SPECIAL_TAGS, ANY_TAG_OPERATIONS = (
+    frozenset({"all", "always", "never", "tagged", "untagged"}),
+    frozenset({"main", "verify", "rotate"}),
+)
 #: Operations that run only for explicitly selected services.
-NAMED = frozenset({"drill", "remove", "restore", "upgrade"})
+EXPLICIT_OPERATIONS = frozenset({"drill", "remove", "restore", "upgrade"})
 PARTS = Path(__file__).resolve().parents[3] / "playbooks/parts"
 #: The services that this run's `site` playbooks deploy. Filled while playbooks are read, before Ansible forks.
 DEPLOYED: set[str] = set()
@@ -29,10 +32,14 @@ def selected(value: object, catalogue: Catalogue, verb: str = "main") -> list[st
     """
     words = value if isinstance(value, list | tuple) else str(value or "").split(",")
     names = [name for word in words if (name := str(word).strip())]
-    supported = [service.name for service in catalogue.plays(verb)] if verb not in ANY else list(catalogue.services)
+    supported = (
+        [service.name for service in catalogue.plays(verb)]
+        if verb not in ANY_TAG_OPERATIONS
+        else list(catalogue.services)
+    )
     if names == ["all"] and verb != "restore":
         return supported
-    reason = "unknown service" if verb in ANY else f"no service of this name supports {verb}"
+    reason = "unknown service" if verb in ANY_TAG_OPERATIONS else f"no service of this name supports {verb}"
     if unknown := [name for name in names if name not in supported]:
         raise CatalogueError(
             [Problem("the command line", "site_service", one, reason, nearest(one, supported)) for one in unknown]
@@ -40,7 +47,7 @@ def selected(value: object, catalogue: Catalogue, verb: str = "main") -> list[st
     return names
 
 
-def asked(catalogue: Catalogue, tags: Collection[str]) -> Set[str]:
+def selected_by_tags(catalogue: Catalogue, tags: Collection[str]) -> Set[str]:
     """Return the services that these tags select. That is all services, unless every tag is a service name."""
     known = catalogue.services.keys()
     return set(tags) if tags and known >= set(tags) else known
@@ -65,14 +72,14 @@ def text(
     """
     services = catalogue.plays(verb)
     supported = [service.name for service in services]
-    unknown = [] if verb in ANY else [tag for tag in tags if tag not in {*supported, *SPECIAL}]
+    unknown = [] if verb in ANY_TAG_OPERATIONS else [tag for tag in tags if tag not in {*supported, *SPECIAL_TAGS}]
     if unknown:
         reason = f"no service of this name supports {verb}"
         raise CatalogueError(
             [Problem("the command line", "--tags", tag, reason, nearest(tag, supported)) for tag in unknown]
         )
     if verb == "restore" and tags and not chosen:
-        named = [tag for tag in tags if tag not in SPECIAL]
+        named = [tag for tag in tags if tag not in SPECIAL_TAGS]
         if "never" in tags and not named:
             reason, fix = "would restore every service", f"specify the service: {', '.join(sorted(supported))}"
             raise CatalogueError([Problem("the command line", "--tags", "never", reason, fix)])
@@ -81,8 +88,10 @@ def text(
     jinja = Environment(loader=loader, undefined=StrictUndefined, trim_blocks=True)  # noqa: S701 - YAML, no HTML
     play = jinja.select_template([f"{verb}.yml.j2", "recorded.yml.j2"])
     known = catalogue.services.keys()
-    included = known if verb == "rotate" else set(chosen) or asked(catalogue, tags)
+    included = known if verb == "rotate" else set(chosen) or selected_by_tags(catalogue, tags)
     services = [service for service in services if service.name in included]
-    services = [one for one in services if one.concerns(groups or known)] or services
+    services = [one for one in services if one.is_in_inventory(groups or known)] or services
     following = [one for one in catalogue.plays("main") if verb == "upgrade" and included & set(one.follows)]
-    return play.render(verb=verb, services=services, following=following, on_request=verb in NAMED and not chosen)
+    return play.render(
+        verb=verb, services=services, following=following, on_request=verb in EXPLICIT_OPERATIONS and not chosen
+    )

@@ -25,32 +25,32 @@ def probes(
     """
     placed = list(services)
     probers = [
-        (host["zone"], place(host, catalogue.port(service.name, service.probes, overrides)))
+        (host["zone"], host_port(host, catalogue.port(service.name, service.probes, overrides)))
         for service in placed
         if service.probes
         for host in hosts(service.name)
     ]
     result = []
     for service in placed:
-        if service.entrance is None or not probers:
+        if service.health_endpoint is None or not probers:
             continue
-        port = catalogue.port(service.name, service.entrance.port, overrides)
+        port = catalogue.port(service.name, service.health_endpoint.port, overrides)
         for host in hosts(service.name):
-            target, other_zones = place(host, port), [prober for zone, prober in probers if zone != host["zone"]]
+            target, other_zones = host_port(host, port), [prober for zone, prober in probers if zone != host["zone"]]
             result.append(
                 {
                     "service": service.name,
                     "host": host["name"],
                     "zone": host["zone"],
                     "target": f"https://{target}{service.probe.path}" if service.probe else target,
-                    "way": way(service, service.entrance.port),
+                    "way": probe_type(service, service.health_endpoint.port),
                     "askers": other_zones or [prober for _, prober in probers],
                 }
             )
     return result
 
 
-def way(service: Service, port: str) -> str:
+def probe_type(service: Service, port: str) -> str:
     """Return a port's probe type: http, tls, tcp, or http_foreign if the site CA did not sign its certificate."""
     site_signed = any(port in certificate.ports for certificate in service.certificates)
     if service.probe:
@@ -58,6 +58,6 @@ def way(service: Service, port: str) -> str:
     return "tls" if site_signed else "tcp"
 
 
-def place(host: Host, port: int) -> str:
+def host_port(host: Host, port: int) -> str:
     """Return address:port in URL syntax."""
     return f"[{host['address']}]:{port}" if ":" in host["address"] else f"{host['address']}:{port}"

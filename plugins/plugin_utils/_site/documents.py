@@ -18,8 +18,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     InvalidError,
     Loader,
     Problem,
-    no_yaml,
     text_of,
+    yaml_problem,
 )
 
 
@@ -71,7 +71,7 @@ def parse(path: Path) -> list[Any]:
         limits.check_yaml(text)
         return [document for document in yaml.load_all(text, Loader=_Loader) if document is not None]
     except yaml.YAMLError as error:
-        raise InvalidError([no_yaml(error, text, file)]) from None
+        raise InvalidError([yaml_problem(error, text, file)]) from None
 
 
 def _json(text: str, file: str) -> Any:

@@ -20,16 +20,28 @@ from ansible.errors import AnsibleError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 
 #: The name prefixes of settings that do not belong to a service.
-WORDS = ("address", "drain", "mirror", "recorded", "remove", "rotate", "rotation", "secrets", "site", "tier", "zone")
+SETTING_PREFIXES = (
+    "address",
+    "drain",
+    "mirror",
+    "recorded",
+    "remove",
+    "rotate",
+    "rotation",
+    "secrets",
+    "site",
+    "tier",
+    "zone",
+)
 
 
 @cache
-def _settings() -> re.Pattern[str]:
-    prefixes = "|".join((*load(check=False).services, *WORDS))
+def _setting_pattern() -> re.Pattern[str]:
+    prefixes = "|".join((*load(check=False).services, *SETTING_PREFIXES))
     return re.compile(rf"__|(?:{prefixes})(?:_|$)")
 
 
-def refuse_as_settings(variables: Mapping[str, Any], host: str = "") -> None:
+def reject_overriding_facts(variables: Mapping[str, Any], host: str = "") -> None:
     """Check that no fact of a host overrides a setting. variables: the host's variables, as Ansible merges them.
 
     :raises AnsibleError: a fact overrides a setting.
@@ -37,7 +49,7 @@ def refuse_as_settings(variables: Mapping[str, Any], host: str = "") -> None:
     if not C.INJECT_FACTS_AS_VARS:
         return
     facts = variables.get("ansible_facts") or {}
-    overriding = [name for name in facts if _settings().match(name) and variables.get(name) == facts[name]]
+    overriding = [name for name in facts if _setting_pattern().match(name) and variables.get(name) == facts[name]]
     if overriding:
         raise AnsibleError(
             f"{host or variables.get('inventory_hostname')} reports {', '.join(sorted(overriding))} as facts, which "

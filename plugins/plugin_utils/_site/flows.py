@@ -62,7 +62,7 @@ def sources(catalogue: Catalogue, peers: Peers, service: str, port: str) -> tupl
     :raises CatalogueError: unknown service or port.
     """
     catalogue.port(service, port)
-    source_names = _named(catalogue, catalogue.service(service), port)
+    source_names = _source_names(catalogue, catalogue.service(service), port)
     return tuple(networks.merged(_addresses(catalogue, peers, source_names)))
 
 
@@ -72,8 +72,8 @@ def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], ove
     :raises CatalogueError: two services listen on the same port, or an override is for an unknown service or port.
     """
     host_services = list(services)
-    problems = catalogue.judge_ports(overrides, "inventory", "site_ports")
-    for conflict in catalogue.clashes(host_services, overrides):
+    problems = catalogue.validate_port_overrides(overrides, "inventory", "site_ports")
+    for conflict in catalogue.port_conflicts(host_services, overrides):
         problems.append(Problem("inventory", "site_ports", None, conflict, "move one of them"))
     if problems:
         raise CatalogueError(problems)
@@ -82,7 +82,7 @@ def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], ove
     merged: dict[tuple[str, ...], tuple[str, ...]] = {}  # many ports have the same peers
     for service in sorted(host_services, key=lambda service: order.index(service.name)):
         for name, port in sorted(service.ports.items()):
-            source_names = _named(catalogue, service, name)
+            source_names = _source_names(catalogue, service, name)
             if source_names not in merged:
                 merged[source_names] = tuple(networks.merged(_addresses(catalogue, peers, source_names)))
             if merged[source_names]:
@@ -91,7 +91,7 @@ def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], ove
     return flows
 
 
-def _named(catalogue: Catalogue, service: Service, port: str) -> tuple[str, ...]:
+def _source_names(catalogue: Catalogue, service: Service, port: str) -> tuple[str, ...]:
     """Return a port's sources: those in the service's flows, and the services that declare it in `connects`.
 
     Services that scrape connect to every metrics port, and services that probe connect to every health endpoint.
@@ -100,7 +100,7 @@ def _named(catalogue: Catalogue, service: Service, port: str) -> tuple[str, ...]
     clients = {one.name for one in catalogue.services.values() if port in one.connects.get(service.name, ())}
     if any(endpoint.port == port for endpoint in service.metrics):
         clients |= {one.name for one in catalogue.services.values() if one.scrapes}
-    if service.entrance and service.entrance.port == port:
+    if service.health_endpoint and service.health_endpoint.port == port:
         clients |= {one.name for one in catalogue.services.values() if one.probes}
     return tuple(sorted(source_names | clients))
 
@@ -122,7 +122,7 @@ def _addresses(catalogue: Catalogue, peers: Peers, source_names: Iterable[str]) 
         elif source.startswith("tier/"):
             yield from peers.tier(source.removeprefix("tier/"))
         elif catalogue.service(source).everywhere:
-            if catalogue.service(source).useful(lambda other: any(True for _ in peers.members(other))):
+            if catalogue.service(source).is_needed(lambda other: any(True for _ in peers.members(other))):
                 yield from peers.everyone()
         else:
             yield from peers.members(source)

@@ -21,7 +21,7 @@ import yaml
 from ansible import constants
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.templates import UNSAFE
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.templates import UNSAFE_HINT
 
 #: Top-level keys that identify another application's file, with advice on where that file belongs.
 _FOREIGN = {
@@ -61,32 +61,32 @@ def warnings(files: Sequence[VariableFile], groups: Collection[str], hosts: Coll
     for file in files:
         for name, value in file.variables.items():
             # A variable that a template refers to is user-defined, not a typo.
-            if isinstance(name, str) and (hint := _variable(name, value, used=words[name] > defined[name])):
+            if isinstance(name, str) and (hint := _variable_hint(name, value, used=words[name] > defined[name])):
                 yield f"{file.path}: {name}: {hint}"
-        yield from _misread(file)
+        yield from _misparsed_values(file)
     owners: dict[tuple[Path, str], list[VariableFile]] = {}
     for file in files:
         owners.setdefault((file.folder, file.owner), []).append(file)
     for (folder, owner), owner_files in owners.items():
         kind, known = ("group", groups) if folder.name == "group_vars" else ("host", hosts)
-        if owner not in known and (close := _close(owner, known, kind)):
+        if owner not in known and (close := _similar_owner(owner, known, kind)):
             yield f"{owner_files[0].entry}: has no effect, the site has no {kind} {owner}; did you mean {close}?"
         yield from _overridden(owner_files)
 
 
-def _variable(name: str, value: Any, *, used: bool) -> str:
+def _variable_hint(name: str, value: Any, *, used: bool) -> str:
     option = inputs.option_of(name)
     if option is not None:
         emptied = value is None and option["type"] == "list" and option.get("default")
         return "has no items, which replaces the default; write [] if that is intended" if emptied else ""
     if name in _FOREIGN:
         return f"this file has no effect here, it is {_FOREIGN[name]}"
-    close = "" if used or name.startswith("ansible_") else _meant(name.lower())
+    close = "" if used or name.startswith("ansible_") else _similar_variable(name.lower())
     return f"did you mean {close}?" if close and close != name else ""
 
 
 @cache
-def _meant(name: str) -> str:
+def _similar_variable(name: str) -> str:
     """Return the known variable that differs from a name by a typo or by its last word."""
     known = inputs.variable_names()
     close = difflib.get_close_matches(name, known, n=1, cutoff=0.9)
@@ -95,7 +95,7 @@ def _meant(name: str) -> str:
     return next(iter(close or longer), shorter if shorter in known else "")
 
 
-def _close(owner: str, known: Collection[str], kind: str) -> str:
+def _similar_owner(owner: str, known: Collection[str], kind: str) -> str:
     """Return the group or host that a file was probably meant for. Other files may belong to another inventory."""
     if kind == "host":
         return next((name for name in (owner.lower(), owner.partition(".")[0]) if name in known), "")
@@ -118,7 +118,7 @@ def _overridden(files: Iterable[VariableFile]) -> Iterator[str]:
                 yield f"{file.path}: {name}: replaces the whole value of {first[name]}; set it in one file"
 
 
-def _misread(file: VariableFile) -> Iterator[str]:
+def _misparsed_values(file: VariableFile) -> Iterator[str]:
     """Warn about values that do not reach the service as written, without showing the values."""
     root = yaml.compose(file.text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     for name, node in root.value if isinstance(root, yaml.MappingNode) else ():
@@ -132,7 +132,7 @@ def _misread(file: VariableFile) -> Iterator[str]:
             elif option.get("verbatim") and kind == "bool" and scalar.value not in ("true", "false"):
                 yield f"{file.path}: {key}: YAML parses this as a boolean; quote the value, or write true or false"
             elif option.get("verbatim") and kind == "str" and _MUSTACHE.search(scalar.value):
-                yield f"{file.path}: {key}: Ansible evaluates this as Jinja; {UNSAFE}"
+                yield f"{file.path}: {key}: Ansible evaluates this as Jinja; {UNSAFE_HINT}"
 
 
 def _scalars(node: yaml.Node, key: str) -> Iterator[tuple[str, yaml.ScalarNode]]:

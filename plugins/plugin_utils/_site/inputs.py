@@ -27,9 +27,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks, quantities, templates
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
+    InvalidValueError,
     Problem,
-    UnfitError,
-    misread,
+    boolean_hint,
     nearest,
     read,
 )
@@ -44,7 +44,7 @@ _SITE: Mapping[str, Option] = {
 }
 
 
-def _written(value: Any, kind: type) -> Any:
+def _parse_literal(value: Any, kind: type) -> Any:
     """Parse a string that spells out a list or mapping, as from `-e 'x=["a", "b"]'`. Return other values unchanged."""
     if isinstance(value, str) and value.lstrip()[:1] in ("[", "{"):
         with contextlib.suppress(yaml.YAMLError):
@@ -55,7 +55,7 @@ def _written(value: Any, kind: type) -> Any:
 
 def listed(value: Any) -> list[Any]:
     """Return a list unchanged, and split a string at commas, which is how INI inventories write lists."""
-    value = _written(value, list)
+    value = _parse_literal(value, list)
     if isinstance(value, str):
         return [part.strip() for part in value.split(",") if part.strip()]
     if value is None:
@@ -63,57 +63,61 @@ def listed(value: Any) -> list[Any]:
     return list(value) if isinstance(value, (list, tuple)) else [value]
 
 
-def truth(value: Any) -> bool:
+def to_bool(value: Any) -> bool:
     """Convert any boolean spelling that Ansible accepts. Raises TypeError for other values."""
     return bool(boolean(value))
 
 
-def shaped(value: Any, option: Option, key: str) -> Any:
+def coerce(value: Any, option: Option, key: str) -> Any:
     """Convert a value to the type that an option of an argument specification declares.
 
     :raises InvalidValueError: the value cannot be converted.
     """
-    if _later(value):
+    if _is_deferred(value):
         return value
     if "declared" in option:
-        value = _checked(value, option, key)
-    result = _SHAPES[option["type"]](value, option, key) if option["type"] in _SHAPES else value
+        value = _check_declared_type(value, option, key)
+    result = _CONVERTERS[option["type"]](value, option, key) if option["type"] in _CONVERTERS else value
     choices = option.get("choices") if option["type"] != "list" else None
     if choices and result not in choices:
-        raise UnfitError(key, value, "not one of the possible values", nearest(result, map(str, choices), "possible"))
+        raise InvalidValueError(
+            key, value, "not one of the possible values", nearest(result, map(str, choices), "possible")
+        )
     return result
 
 
-def _checked(value: Any, option: Option, key: str) -> Any:
+def _check_declared_type(value: Any, option: Option, key: str) -> Any:
     """Check a value against `types` of its descriptor.
 
     The result is converted only for an option of type int. The role converts the others with the `typed` filter.
     """
     if option["declared"]["type"] == "list":
         if value is None:
-            raise UnfitError(key, None, "has no items", "write [] for an empty list, or remove it to use the default")
+            raise InvalidValueError(
+                key, None, "has no items", "write [] for an empty list, or remove it to use the default"
+            )
         return value
-    value = checkable = _written(value, dict)
+    value = checkable = _parse_literal(value, dict)
     if isinstance(value, dict):
         # If a value is a template, only its key can be checked now.
         fallback = option["declared"].get("values", {}).get("min", 0)
-        checkable = {name: fallback if _later(one) else one for name, one in value.items()}
+        checkable = {name: fallback if _is_deferred(one) else one for name, one in value.items()}
     converted = quantities.converted(checkable, option["declared"], key, option.get("default"))
     return converted if option["type"] == "int" else value
 
 
-def _later(value: Any) -> bool:
+def _is_deferred(value: Any) -> bool:
     """Return whether a value is only known at run time, because it is a template or is vaulted."""
     if isinstance(value, str):
         return any(mark in value for mark in ("{{", "{%", "{#"))
     return value is not None and not isinstance(value, (bool, int, float, date, list, dict))
 
 
-def _truth(value: Any, option: Option, key: str) -> bool:  # noqa: ARG001
+def _to_boolean(value: Any, option: Option, key: str) -> bool:  # noqa: ARG001
     try:
-        return truth(value)
+        return to_bool(value)
     except TypeError:
-        raise UnfitError(key, value, "neither true nor false", "write true or false") from None
+        raise InvalidValueError(key, value, "neither true nor false", "write true or false") from None
 
 
 def _number(value: Any, option: Option, key: str) -> int | float:
@@ -122,32 +126,32 @@ def _number(value: Any, option: Option, key: str) -> int | float:
         number = kind(value)
         if not isinstance(value, bool) and number == float(value):
             return number
-    raise UnfitError(key, value, f"not a {'whole ' * (kind is int)}number", "write it in digits")
+    raise InvalidValueError(key, value, f"not a {'whole ' * (kind is int)}number", "write it in digits")
 
 
-def _text(value: Any, option: Option, key: str) -> Any:
+def _to_string(value: Any, option: Option, key: str) -> Any:
     if isinstance(value, bool):
-        matching = [word for word in option.get("choices", ()) if word in _WORDS[value]]
+        matching = [word for word in option.get("choices", ()) if word in _BOOLEAN_WORDS[value]]
         if not matching:
-            raise UnfitError(key, value, *misread(value))
+            raise InvalidValueError(key, value, *boolean_hint(value))
         return trust_as_template(str(matching[0]))
     if isinstance(value, (list, dict)):
-        raise UnfitError(key, value, "must be a string", "write a single value")
+        raise InvalidValueError(key, value, "must be a string", "write a single value")
     return trust_as_template("" if value is None else str(value))  # trusted like other strings; it is not a template
 
 
-_WORDS = {True: ("yes", "on", "true"), False: ("no", "off", "false")}
+_BOOLEAN_WORDS = {True: ("yes", "on", "true"), False: ("no", "off", "false")}
 
 
 def _list(value: Any, option: Option, key: str) -> list[Any]:
-    value = _written(value, list)
+    value = _parse_literal(value, list)
     elements = option.get("elements", "raw")
     if isinstance(value, dict) or (elements == "dict" and value and not isinstance(value, list)):
-        raise UnfitError(key, value, "must be a list", "write each item on its own line, after a dash")
+        raise InvalidValueError(key, value, "must be a list", "write each item on its own line, after a dash")
     item_option = {name: one for name, one in option.items() if name != "declared"}
     # A password may contain a comma.
     items = [value] if option.get("no_log") and isinstance(value, str) else listed(value)
-    return [shaped(item, {**item_option, "type": elements}, f"{key}[{number}]") for number, item in enumerate(items)]
+    return [coerce(item, {**item_option, "type": elements}, f"{key}[{number}]") for number, item in enumerate(items)]
 
 
 def lines(value: Any) -> Any:
@@ -161,67 +165,67 @@ def words(value: Any, key: str) -> list[Any]:
     :raises InvalidValueError: the value is neither a list nor a string, or the string contains a comma.
     """
     if isinstance(value, str) and "," in value:
-        raise UnfitError(key, value, "must be a list, not a string with a comma", "write ['a:*', 'b:*']")
+        raise InvalidValueError(key, value, "must be a list, not a string with a comma", "write ['a:*', 'b:*']")
     if isinstance(value, (str, list, tuple)):
         return value.split() if isinstance(value, str) else list(value)
-    raise UnfitError(key, value, "neither a list nor a string", "write each item on its own line, after a dash")
+    raise InvalidValueError(key, value, "neither a list nor a string", "write each item on its own line, after a dash")
 
 
 def _entries(value: Mapping[Any, Any], forms: Mapping[str, str], key: str) -> dict[Any, Any]:
     """Validate and convert named entries. Each is a mapping whose keys have known types."""
     result = {}
     for name, entry in value.items():
-        fields = entry if _later(entry) else shaped(entry, {"type": "dict"}, f"{key}.{name}")
-        if not _later(fields):
+        fields = entry if _is_deferred(entry) else coerce(entry, {"type": "dict"}, f"{key}.{name}")
+        if not _is_deferred(fields):
             if unknown := sorted(map(str, fields.keys() - forms.keys())):
-                raise UnfitError(f"{key}.{name}.{unknown[0]}", None, "unknown key", nearest(unknown[0], forms))
-            fields = {part: shaped(one, {"type": forms[part]}, f"{key}.{name}.{part}") for part, one in fields.items()}
+                raise InvalidValueError(f"{key}.{name}.{unknown[0]}", None, "unknown key", nearest(unknown[0], forms))
+            fields = {part: coerce(one, {"type": forms[part]}, f"{key}.{name}.{part}") for part, one in fields.items()}
         result[name] = fields
     return result
 
 
 def _mapping(value: Any, option: Option, key: str) -> dict[Any, Any]:
-    value = _written(value, dict)
+    value = _parse_literal(value, dict)
     if not isinstance(value, dict):
         if value:
-            raise UnfitError(key, value, "must be a mapping", "write `key: value` pairs")
+            raise InvalidValueError(key, value, "must be a mapping", "write `key: value` pairs")
         return {}
     if "entries" in option:
         return _entries(value, option["entries"], key)
     suboptions = option.get("options", {})
     return {
-        name: shaped(item, suboptions[name], f"{key}.{name}") if name in suboptions else item
+        name: coerce(item, suboptions[name], f"{key}.{name}") if name in suboptions else item
         for name, item in value.items()
     }
 
 
-def _amount(value: Any, option: Option, key: str) -> str:  # noqa: ARG001
+def _to_size(value: Any, option: Option, key: str) -> str:  # noqa: ARG001
     """Normalize a size to bytes or a K, M, G or T suffix. Users write `1 GB` and `20gb`, which systemd ignores."""
     match = re.fullmatch(r"\s*([0-9]+(?:\.[0-9]+)?)\s*(?:([KMGT])(?:I?B)?)?\s*", str(value).upper())
     if match is None:
-        raise UnfitError(key, value, "not a size", "write it as 20G")
+        raise InvalidValueError(key, value, "not a size", "write it as 20G")
     return str(trust_as_template(f"{match[1]}{match[2] or ''}"))
 
 
 def _networks(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
     """Convert netmasks and ranges to CIDR notation. A string stays a string, with commas between networks."""
     items = listed(value)
-    parsed = [one for item in items for one in ([item] if _later(item) else networks.parse(item, key))]
+    parsed = [one for item in items for one in ([item] if _is_deferred(item) else networks.parse(item, key))]
     if parsed == items:
         return value
     return trust_as_template(",".join(parsed)) if isinstance(value, str) else parsed
 
 
-_SHAPES: Mapping[str, Callable[[Any, Option, str], Any]] = {
-    "bool": _truth,
-    "bytes": _amount,
+_CONVERTERS: Mapping[str, Callable[[Any, Option, str], Any]] = {
+    "bool": _to_boolean,
+    "bytes": _to_size,
     "networks": _networks,
     "lines": lambda value, *_: lines(value),
     "words": lambda value, _, key: words(value, key),
     "int": _number,
     "float": _number,
-    "str": _text,
-    "path": _text,
+    "str": _to_string,
+    "path": _to_string,
     "list": _list,
     "dict": _mapping,
 }
@@ -265,7 +269,7 @@ def _roles() -> Mapping[str, Path]:
     return {name: file for name, file in specifications.items() if file.is_file()}
 
 
-def _untold(option: Option) -> bool:
+def _is_sensitive(option: Option) -> bool:
     """Return whether a value must be hidden in messages.
 
     Free-form settings may contain a password. They are not marked `no_log`, because Ansible would treat every value in
@@ -279,7 +283,7 @@ def _untold(option: Option) -> bool:
     return free_form or bool(option.get("no_log"))
 
 
-def arrange(
+def coerce_variables(
     variables: MutableMapping[str, Any], file: str, key: str = "", *, own: Container[str] = (), secret: bool = False
 ) -> Iterator[Problem]:
     """Convert the variables of one source in place, and yield a problem for each invalid one.
@@ -292,31 +296,31 @@ def arrange(
         option = option_of(name) if isinstance(name, str) else None
         if option is None:
             continue
-        for where in templates.broken(value, f"{key}{name}"):
-            yield Problem(file, where, None, "not a valid Jinja template", templates.UNSAFE)
+        for where in templates.invalid_templates(value, f"{key}{name}"):
+            yield Problem(file, where, None, "not a valid Jinja template", templates.UNSAFE_HINT)
         try:
-            result = shaped(value, option, f"{key}{name}")
-        except UnfitError as error:
+            result = coerce(value, option, f"{key}{name}")
+        except InvalidValueError as error:
             where, invalid, reason, fix = error.args
-            hidden = secret or _untold(option) or where.endswith(".password")
+            hidden = secret or _is_sensitive(option) or where.endswith(".password")
             yield Problem(file, where, None if hidden else invalid, reason, fix)
             continue
         if result is not value and result != value:  # a vaulted value cannot be compared without its password
             variables[name] = result
 
 
-def commented(variables: Mapping[str, Any]) -> Iterator[Problem]:
+def find_inline_comments(variables: Mapping[str, Any]) -> Iterator[Problem]:
     """Find strings with a trailing comment, which INI files treat as part of the value."""
     for name, value in variables.items():
         if not isinstance(value, str) or not re.match(r"\S+\s+[#;]", value):
             continue
         option = option_of(name) or {}
-        if option.get("type") in ("str", "path", "list") and "choices" not in option and not _untold(option):
+        if option.get("type") in ("str", "path", "list") and "choices" not in option and not _is_sensitive(option):
             reason = "has a comment, which an INI file treats as part of the value"
             yield Problem("inventory", name, value, reason, "move the comment to its own line")
 
 
-def insist(variables: Mapping[str, Any]) -> None:
+def validate_inventory(variables: Mapping[str, Any]) -> None:
     """Validate the host variables of an ordinary inventory before anything changes, because no site plugin has.
 
     variables: the task variables of one host.
@@ -328,16 +332,16 @@ def insist(variables: Mapping[str, Any]) -> None:
     problems: dict[str, Problem] = {}
     for name in variables["groups"]["all"]:
         host = dict(variables["hostvars"].raw_get(name))
-        host_problems = list(arrange(host, "inventory"))
+        host_problems = list(coerce_variables(host, "inventory"))
         if "\ufeff" in name:
             file = str(host["inventory_file"])
             host_problems.append(Problem(file, "", None, "starts with a byte-order mark", "save the file without it"))
         domain = host.get("site_domain")
-        if not _later(domain) and re.search(r"[^\w.-]", str(domain)):
+        if not _is_deferred(domain) and re.search(r"[^\w.-]", str(domain)):
             host_problems.append(
                 Problem("inventory", "site_domain", domain, "not a valid domain", "write only the name")
             )
-        host_problems += commented(host)
+        host_problems += find_inline_comments(host)
         problems |= {str(problem): problem for problem in host_problems}
     if problems:
         raise InvalidError(problems.values())

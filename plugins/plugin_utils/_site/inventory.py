@@ -22,14 +22,14 @@ from ansible.inventory.helpers import get_group_vars
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import refuse_as_settings
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import full_name, is_address
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed, shaped
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce, listed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
+    InvalidValueError,
     Problem,
-    UnfitError,
-    misread,
+    boolean_hint,
     nearest,
 )
 
@@ -50,7 +50,7 @@ class Inventory:
     """The inventory as the current host sees it. `variables` are a lookup's variables, `templar` its templar."""
 
     def __init__(self, variables: Mapping[str, Any], templar: Any) -> None:
-        refuse_as_settings(variables)
+        reject_overriding_facts(variables)
         self._variables = variables
         self._templar = templar
         self._groups: Mapping[str, list[str]] = variables["groups"]
@@ -64,14 +64,14 @@ class Inventory:
 
     def setting_of(self, service: str, name: str, default: Any) -> Any:
         """Return a variable of a service's first host. The current host may not have that variable."""
-        value = next((self._of(host, name) for host in self._names(service)), None)
+        value = next((self._host_variable(host, name) for host in self._names(service)), None)
         return default if value is None else value
 
     def settings(self, hosts: Iterable[str], name: str) -> dict[str, Any]:
         """Return a variable of these hosts, by host. Hosts without the variable are omitted."""
-        return {host: value for host in hosts if (value := self._of(host, name)) is not None}
+        return {host: value for host in hosts if (value := self._host_variable(host, name)) is not None}
 
-    def left_out(self) -> list[str]:
+    def omitted_hosts(self) -> list[str]:
         """Return the hosts of the site that the controller omitted from this run's inventory."""
         return sorted(self._absent)
 
@@ -98,13 +98,13 @@ class Inventory:
         """
         overrides: dict[str, dict[str, int]] = {}
         try:
-            for service, ports in shaped(self.setting("site_ports", {}), {"type": "dict"}, "site_ports").items():
+            for service, ports in coerce(self.setting("site_ports", {}), {"type": "dict"}, "site_ports").items():
                 key = f"site_ports.{service}"
-                numbers = shaped(ports, {"type": "dict"}, key)
+                numbers = coerce(ports, {"type": "dict"}, key)
                 overrides[service] = {
-                    port: shaped(number, {"type": "int"}, f"{key}.{port}") for port, number in numbers.items()
+                    port: coerce(number, {"type": "int"}, f"{key}.{port}") for port, number in numbers.items()
                 }
-        except UnfitError as error:
+        except InvalidValueError as error:
             raise InventoryError([Problem("inventory", *error.args)]) from None
         return overrides
 
@@ -116,9 +116,9 @@ class Inventory:
         """Return the groups of the whole site that have hosts."""
         return [group for group in {**self._groups, **self._plan["groups"]} if self._names(group)]
 
-    def carried(self, catalogue: Catalogue) -> list[Service]:
+    def host_services(self, catalogue: Catalogue) -> list[Service]:
         """Return the services of the current host."""
-        return catalogue.carried(self.groups_of_host(), self.groups_with_hosts())
+        return catalogue.host_services(self.groups_of_host(), self.groups_with_hosts())
 
     def hosts(self, group: str, catalogue: Catalogue) -> list[dict[str, str]]:
         """Return the hosts of a group, or of the whole `site`, as {name, address, zone, fqdn}, sorted by name.
@@ -132,7 +132,7 @@ class Inventory:
         elif group in self._groups or group in self._plan["groups"]:
             names = self._names(group)
         elif group in catalogue.services:
-            names = self._site if catalogue.services[group].spreads(self.groups_with_hosts()) else []
+            names = self._site if catalogue.services[group].runs_on_all_hosts(self.groups_with_hosts()) else []
         else:
             raise InventoryError(
                 [Problem("inventory", "groups", group, "no such group or service", nearest(group, self._groups))]
@@ -150,14 +150,14 @@ class Inventory:
             for name in sorted(names)
         ]
 
-    def carriers(self, service: str, catalogue: Catalogue) -> list[str]:
+    def host_names(self, service: str, catalogue: Catalogue) -> list[str]:
         """Return the names of the hosts that run a service, or of the whole `site`. Empty for any other name."""
         descriptor = catalogue.services.get(service)
-        if service == "site" or (descriptor and descriptor.spreads(self.groups_with_hosts())):
+        if service == "site" or (descriptor and descriptor.runs_on_all_hosts(self.groups_with_hosts())):
             return sorted(self._site)
         return sorted(self._names(service)) if descriptor else []
 
-    def holders(self, secrets: Collection[str]) -> list[str]:
+    def credential_holders(self, secrets: Collection[str]) -> list[str]:
         """Return the addresses of the hosts that have a credentials file with one of these secrets."""
         files = self.settings(self._site, "credentials_files") if secrets else {}
         return [
@@ -175,7 +175,7 @@ class Inventory:
     def tier(self, tier: str) -> Iterator[str]:
         names = self._names(f"tier_{tier}")
         if not names and not self._planned:
-            names = [name for name in self._groups["all"] if self._of(name, "tier") == tier]
+            names = [name for name in self._groups["all"] if self._host_variable(name, "tier") == tier]
         return map(self._address, names)
 
     def admin(self) -> list[str]:
@@ -190,7 +190,7 @@ class Inventory:
     def _networks(self, name: str, default: str | list[str]) -> list[str]:
         try:
             return [one for source in listed(self.setting(name, default)) for one in networks.parse(source, name)]
-        except UnfitError as error:
+        except InvalidValueError as error:
             raise InventoryError([Problem("inventory", *error.args)]) from None
 
     @cached_property
@@ -220,7 +220,10 @@ class Inventory:
         others = [name for name in self._groups["all"] if name not in planned]
         services = load(check=False).services.keys() & self._groups.keys() if others else ()
         members = {name for service in services for name in self._groups[service]}
-        return [*planned, *(name for name in others if name in members or self._of(name, "zone") not in (None, ""))]
+        return [
+            *planned,
+            *(name for name in others if name in members or self._host_variable(name, "zone") not in (None, "")),
+        ]
 
     def _names(self, group: str) -> list[str]:
         """Return the hosts of a group, including those that the controller omitted."""
@@ -228,7 +231,7 @@ class Inventory:
         absent = [name for name, host in self._absent.items() if host["pool"] in pools]
         return [*self._groups.get(group, ()), *absent]
 
-    def _of(self, host: str, name: str) -> Any:
+    def _host_variable(self, host: str, name: str) -> Any:
         """Return a variable of any host. The site plugin's address is read directly; Ansible merges all others."""
         if host in self._absent:
             if name in ("address", "zone", "pool"):
@@ -243,11 +246,11 @@ class Inventory:
         if name == "address" and name in host_vars:
             return host_vars[name]
         merged = self._hostvars[host]
-        refuse_as_settings(merged, host)
+        reject_overriding_facts(merged, host)
         return merged.get(name)
 
     def _address(self, host: str) -> str:
-        address = self._of(host, "address") or self._of(host, "ansible_host") or host
+        address = self._host_variable(host, "address") or self._host_variable(host, "ansible_host") or host
         if not is_address(address):
             reason = "a host needs an IP address, and this is not one" if address != host else "a host needs an address"
             problem = Problem(
@@ -263,12 +266,12 @@ class Inventory:
             raise InventoryError(problems)
 
     def _zone(self, host: str) -> str:
-        zone = self._zones[host] if host in self._zones else self._of(host, "zone")
+        zone = self._zones[host] if host in self._zones else self._host_variable(host, "zone")
         key = f"hosts.{host}.zone"
         if zone is None or zone == "":
             raise InventoryError([Problem("inventory", key, None, "missing", f"set the variable `zone` of {host}")])
         if isinstance(zone, bool):
-            raise InventoryError([Problem("inventory", key, zone, *misread(zone))])
+            raise InventoryError([Problem("inventory", key, zone, *boolean_hint(zone))])
         return str(zone)
 
     @cached_property

@@ -20,17 +20,17 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import arrange
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
+    InvalidValueError,
     Problem,
-    UnfitError,
     nearest,
-    structure,
+    schema_problems,
 )
 
 # Variables that the model sets for each host. They cannot be set as host or pool variables.
-OWN = frozenset({"address", "zone", "tier", "pool"})
+RESERVED_VARIABLES = frozenset({"address", "zone", "tier", "pool"})
 
 _HOST_KEYS = ({"name", "zone", "address"}, {"name", "zone", "address", "vars"})
 _LABEL = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
@@ -102,7 +102,7 @@ class _Draft:
     inner: list[tuple[IPv4Network, str]] = field(default_factory=list)
     hosts: list[Host] = field(default_factory=list)
 
-    def refuse(self, key: str, value: Any, reason: str, fix: str) -> None:
+    def add_problem(self, key: str, value: Any, reason: str, fix: str) -> None:
         self.problems.append(Problem(self.file, key, value, reason, fix))
 
 
@@ -115,15 +115,15 @@ def build(
 
     :raises SiteError: with every problem that was found.
     """
-    if problems := _structure(document, file):
+    if problems := _schema_problems(document, file):
         raise SiteError(problems)
     draft = _Draft(file, document, catalogue)
     _read_networks(draft, inner or {})
     admin = _read_admin(draft)
     _read_pools(draft)
-    _judge_hosts(draft)
-    _judge_ports(draft)
-    _judge_quorum(draft)
+    _check_hosts(draft)
+    _check_ports(draft)
+    _check_quorum(draft)
     if draft.problems:
         raise SiteError(draft.problems)
     return Site(
@@ -140,15 +140,15 @@ def build(
     )
 
 
-def carried_by(site: Site) -> list[str]:
+def populated_groups(site: Site) -> list[str]:
     """Return the groups that have hosts, including service groups."""
     pools = {f"pool_{host.pool}" for host in site.hosts}
     return [name for name, parts in site.children.items() if pools.intersection(parts)]
 
 
-def without_used(site: Site, catalogue: Catalogue) -> dict[str, list[str]]:
+def missing_dependencies(site: Site, catalogue: Catalogue) -> dict[str, list[str]]:
     """Return the services that no host runs but other services use, each with its dependents."""
-    deployed, missing = carried_by(site), dict[str, list[str]]()
+    deployed, missing = populated_groups(site), dict[str, list[str]]()
     for name in sorted(catalogue.services.keys() & set(deployed)):
         for use in catalogue.services[name].uses:
             if use.of not in deployed:
@@ -156,9 +156,9 @@ def without_used(site: Site, catalogue: Catalogue) -> dict[str, list[str]]:
     return missing
 
 
-def without_copies(site: Site, catalogue: Catalogue) -> list[str]:
+def services_without_backups(site: Site, catalogue: Catalogue) -> list[str]:
     """Return the services that need backups if the site has no backup store."""
-    deployed = carried_by(site)
+    deployed = populated_groups(site)
     return [] if "backup_store" in deployed else [service.name for service in catalogue.backed_up(deployed)]
 
 
@@ -198,20 +198,20 @@ def rebase(site: Site, network: str) -> Site:
     )
 
 
-def _structure(document: Any, file: str) -> list[Problem]:
+def _schema_problems(document: Any, file: str) -> list[Problem]:
     """Validate the document against the schema. Simple host entries are skipped, because validating each is slow."""
     pools = document.get("pools") if isinstance(document, dict) else None
     if not isinstance(pools, dict):
-        return structure(document, "site", file)
+        return schema_problems(document, "site", file)
     reduced = {
-        name: pool | {"hosts": [entry for entry in pool["hosts"] if not _plain(entry)]}
+        name: pool | {"hosts": [entry for entry in pool["hosts"] if not _is_simple_host(entry)]}
         for name, pool in pools.items()
-        if isinstance(pool, dict) and isinstance(pool.get("hosts"), list) and all(map(_plain, pool["hosts"]))
+        if isinstance(pool, dict) and isinstance(pool.get("hosts"), list) and all(map(_is_simple_host, pool["hosts"]))
     }
-    return structure(document | {"pools": pools | reduced}, "site", file)
+    return schema_problems(document | {"pools": pools | reduced}, "site", file)
 
 
-def _plain(entry: Any) -> bool:
+def _is_simple_host(entry: Any) -> bool:
     """Return whether a host entry certainly matches the schema."""
     return (
         type(entry) is dict
@@ -220,11 +220,11 @@ def _plain(entry: Any) -> bool:
         and type(entry["zone"]) is str
         and type(entry["address"]) is str
         and _LABEL.fullmatch(entry["name"]) is not None
-        and ("vars" not in entry or (type(entry["vars"]) is dict and all(map(_variable, entry["vars"]))))
+        and ("vars" not in entry or (type(entry["vars"]) is dict and all(map(_is_variable_name, entry["vars"]))))
     )
 
 
-def _variable(name: Any) -> bool:
+def _is_variable_name(name: Any) -> bool:
     return isinstance(name, str) and name.isidentifier() and name.isascii()
 
 
@@ -234,13 +234,13 @@ def _network(draft: _Draft, key: str, text: str) -> IPv4Network | None:
     try:
         network = IPv4Network(text, strict=False)
     except ValueError:
-        draft.refuse(key, text, "not an IPv4 network", "write it as 10.77.1.0/24")
+        draft.add_problem(key, text, "not an IPv4 network", "write it as 10.77.1.0/24")
         return None
     if not length:
-        draft.refuse(key, text, "the network has no prefix length", f"write {text}/24, or the correct length")
+        draft.add_problem(key, text, "the network has no prefix length", f"write {text}/24, or the correct length")
         return None
     if str(network.network_address) != address:
-        draft.refuse(key, text, "a host address, not a network address", f"write {network}")
+        draft.add_problem(key, text, "a host address, not a network address", f"write {network}")
         return None
     return network
 
@@ -251,13 +251,15 @@ def _read_networks(draft: _Draft, inner: Mapping[str, Sequence[str]]) -> None:
     site_network = _network(draft, "network", document["network"]) if "network" in document else None
     if document.get("lab") and not draft.problems and (site_network is None or site_network.prefixlen != 16):
         reason = "a lab needs a network of 65,536 addresses"
-        draft.refuse("network", document.get("network"), reason, "use a /16 such as 10.77.0.0/16")
+        draft.add_problem("network", document.get("network"), reason, "use a /16 such as 10.77.0.0/16")
     zone_networks: list[tuple[IPv4Network, str]] = []
     for zone, zone_spec in document["zones"].items():
         if "cidr" not in zone_spec:
             draft.networks[zone, None] = None
             if document.get("lab"):
-                draft.refuse(f"zones.{zone}.cidr", None, "missing", "specify the network to create for this lab zone")
+                draft.add_problem(
+                    f"zones.{zone}.cidr", None, "missing", "specify the network to create for this lab zone"
+                )
         cidr = zone_spec.get("cidr", {})
         for tier, text in [(None, cidr)] if isinstance(cidr, str) else cidr.items():
             key = f"zones.{zone}.cidr" + (f".{tier}" if tier else "")
@@ -267,17 +269,19 @@ def _read_networks(draft: _Draft, inner: Mapping[str, Sequence[str]]) -> None:
             zone_networks.append((network, key))
             if site_network and not network.subnet_of(site_network):
                 reason = f"outside the site's network {site_network}"
-                draft.refuse(key, text, reason, "move the zone into it, or widen `network`")
+                draft.add_problem(key, text, reason, "move the zone into it, or widen `network`")
     deployed = (service for pool in document["pools"].values() for service in _services(draft, pool))
     if any("pods" in flow.sources for service in deployed for flow in service.flows):
         variables_draft = replace(draft, file="group_vars")  # reports their own file, but shares the list of problems
         draft.inner = [
-            (network, name) for name, texts in inner.items() for network in _inner(variables_draft, name, texts)
+            (network, name)
+            for name, texts in inner.items()
+            for network in _cluster_networks(variables_draft, name, texts)
         ]
-    _judge_overlaps(draft, zone_networks + draft.inner, inner)
+    _check_overlaps(draft, zone_networks + draft.inner, inner)
 
 
-def _inner(draft: _Draft, name: str, texts: Iterable[Any]) -> Iterator[IPv4Network]:
+def _cluster_networks(draft: _Draft, name: str, texts: Iterable[Any]) -> Iterator[IPv4Network]:
     """Parse the networks of a variable. IPv6 networks cannot overlap a zone, because zones are IPv4 only."""
     for text in map(str, texts):
         with contextlib.suppress(ValueError):
@@ -287,7 +291,7 @@ def _inner(draft: _Draft, name: str, texts: Iterable[Any]) -> Iterator[IPv4Netwo
             yield network
 
 
-def _judge_overlaps(draft: _Draft, candidates: list[tuple[IPv4Network, str]], inner: Container[str]) -> None:
+def _check_overlaps(draft: _Draft, candidates: list[tuple[IPv4Network, str]], inner: Container[str]) -> None:
     """Report overlaps. In address order, a network can only overlap the earlier network that extends furthest."""
     furthest: tuple[IPv4Network, str] | None = None
     for network, key in sorted(candidates):
@@ -295,13 +299,13 @@ def _judge_overlaps(draft: _Draft, candidates: list[tuple[IPv4Network, str]], in
             reason = f"overlaps {furthest[1]} ({furthest[0]})"
             fix = "give every zone and tier its own network"
             if variable := next((name for name in (key, furthest[1]) if name in inner), None):
-                fix = _moved(variable)
-            draft.refuse(key, str(network), reason, fix)
+                fix = _overlap_fix(variable)
+            draft.add_problem(key, str(network), reason, fix)
         if furthest is None or network.broadcast_address > furthest[0].broadcast_address:
             furthest = network, key
 
 
-def _moved(variable: str) -> str:
+def _overlap_fix(variable: str) -> str:
     return f"set {variable} in group_vars/all to an unused network before the cluster is bootstrapped"
 
 
@@ -314,10 +318,10 @@ def _read_admin(draft: _Draft) -> tuple[str, ...]:
         elif all(_number(part.strip()) is not None for part in text.split("-")):
             try:
                 sources += networks.parse(text, key)
-            except UnfitError as error:
-                draft.refuse(*error.args)
+            except InvalidValueError as error:
+                draft.add_problem(*error.args)
         else:
-            draft.refuse(key, text, "neither an IPv4 address nor a network", "write 10.0.0.5 or 10.0.0.0/24")
+            draft.add_problem(key, text, "neither an IPv4 address nor a network", "write 10.0.0.5 or 10.0.0.0/24")
     return tuple(sources)
 
 
@@ -341,15 +345,17 @@ def _read_pools(draft: _Draft) -> None:
         key = f"pools.{name}"
         for number, service in enumerate(pool.get("services", ())):
             if service not in services:
-                draft.refuse(f"{key}.services[{number}]", service, "unknown service", nearest(service, services))
-        _judge_variables(draft, f"{key}.vars", pool.get("vars", {}))
+                draft.add_problem(f"{key}.services[{number}]", service, "unknown service", nearest(service, services))
+        _check_variables(draft, f"{key}.vars", pool.get("vars", {}))
         if ("hosts" in pool) == ("generate" in pool):
-            draft.refuse(key, None, "needs either `hosts` or `generate`", "list the hosts, or let a lab generate them")
+            draft.add_problem(
+                key, None, "needs either `hosts` or `generate`", "list the hosts, or let a lab generate them"
+            )
         elif "hosts" in pool:
             draft.hosts += _listed(draft, name, pool)
         elif not draft.document.get("lab"):
             fix = "list the hosts with their addresses under `hosts`"
-            draft.refuse(f"{key}.generate", None, "hosts can only be generated in a lab", fix)
+            draft.add_problem(f"{key}.generate", None, "hosts can only be generated in a lab", fix)
         else:
             draft.hosts += _generated(draft, name, pool)
 
@@ -360,7 +366,7 @@ def _listed(draft: _Draft, name: str, pool: Mapping[str, Any]) -> Iterator[Host]
         where = f"pools.{name}.hosts[{number}]"
         host_vars = entry.get("vars", {})
         if host_vars:
-            _judge_variables(draft, f"{where}.vars", host_vars)
+            _check_variables(draft, f"{where}.vars", host_vars)
         yield Host(entry["name"], entry["zone"], tier, name, entry["address"], host_vars, where)
 
 
@@ -368,9 +374,9 @@ def _generated(draft: _Draft, name: str, pool: Mapping[str, Any]) -> Iterator[Ho
     """Generate a lab's hosts as `<pool>-<zone><n>`, starting at offset `first` in the zone's network."""
     generate, where = pool["generate"], f"pools.{name}.generate"
     for zone in generate["zones"]:
-        network = _home(draft, zone, pool["tier"])
+        network = _zone_network(draft, zone, pool["tier"])
         if isinstance(network, str):
-            draft.refuse(f"{where}.zones", zone, network, _zones_known(draft, zone))
+            draft.add_problem(f"{where}.zones", zone, network, _zone_fix(draft, zone))
         if not isinstance(network, IPv4Network):
             continue
         for number in range(generate["per_zone"]):
@@ -379,11 +385,11 @@ def _generated(draft: _Draft, name: str, pool: Mapping[str, Any]) -> Iterator[Ho
             yield Host(short, zone, pool["tier"], name, address, {}, where)
 
 
-def _judge_variables(draft: _Draft, key: str, variables: MutableMapping[str, Any]) -> None:
-    draft.problems += arrange(variables, draft.file, f"{key}.", own=OWN)
+def _check_variables(draft: _Draft, key: str, variables: MutableMapping[str, Any]) -> None:
+    draft.problems += coerce_variables(variables, draft.file, f"{key}.", own=RESERVED_VARIABLES)
 
 
-def _home(draft: _Draft, zone: str, tier: str) -> IPv4Network | str | None:
+def _zone_network(draft: _Draft, zone: str, tier: str) -> IPv4Network | str | None:
     """Return a tier's network in a zone, the reason that it has none, or None if it is unset or was rejected."""
     for key in ((zone, tier), (zone, None)):
         if key in draft.networks:
@@ -393,12 +399,12 @@ def _home(draft: _Draft, zone: str, tier: str) -> IPv4Network | str | None:
     return f"zone {zone} has no network for tier {tier}"
 
 
-def _zones_known(draft: _Draft, zone: str) -> str:
+def _zone_fix(draft: _Draft, zone: str) -> str:
     zones = draft.document["zones"]
     return f"specify the network in zones.{zone}.cidr" if zone in zones else nearest(zone, zones)
 
 
-def _judge_hosts(draft: _Draft) -> None:
+def _check_hosts(draft: _Draft) -> None:
     """Check that names and addresses are unique, and that each address is valid for the host's zone and tier."""
     names: dict[str, str] = {}
     numbers: dict[int, str] = {}
@@ -406,24 +412,24 @@ def _judge_hosts(draft: _Draft) -> None:
     groups = draft.catalogue.services.keys() | {"all", "ungrouped", "site"}
     for host in draft.hosts:
         if host.name in names:
-            draft.refuse(
+            draft.add_problem(
                 f"{host.where}.name", host.name, f"already used by {names[host.name]}", "give each host a unique name"
             )
         names[host.name] = host.where
         if host.name in groups:
-            draft.refuse(f"{host.where}.name", host.name, "a group has this name", "rename the host")
+            draft.add_problem(f"{host.where}.name", host.name, "a group has this name", "rename the host")
         location = host.zone, host.tier
         if location not in zone_networks:
-            zone_networks[location] = _home(draft, *location)
+            zone_networks[location] = _zone_network(draft, *location)
         zone_network = zone_networks[location]
         if isinstance(zone_network, str):
-            draft.refuse(f"{host.where}.zone", host.zone, zone_network, _zones_known(draft, host.zone))
+            draft.add_problem(f"{host.where}.zone", host.zone, zone_network, _zone_fix(draft, host.zone))
         number = _number(host.address)
         if number is None:
-            draft.refuse(f"{host.where}.address", host.address, "not an IPv4 address", "write it as 10.77.1.11")
+            draft.add_problem(f"{host.where}.address", host.address, "not an IPv4 address", "write it as 10.77.1.11")
             continue
         if number in numbers:
-            draft.refuse(
+            draft.add_problem(
                 f"{host.where}.address",
                 host.address,
                 f"already used by {numbers[number]}",
@@ -431,41 +437,41 @@ def _judge_hosts(draft: _Draft) -> None:
             )
         numbers[number] = host.where
         if isinstance(zone_network, IPv4Network):
-            _judge_address(draft, host, number, zone_network)
+            _check_address(draft, host, number, zone_network)
         elif zone_network is None:
             for network, variable in draft.inner:
                 if IPv4Address(number) in network:
                     reason = f"overlaps {variable} ({network})"
-                    draft.refuse(f"{host.where}.address", host.address, reason, _moved(variable))
+                    draft.add_problem(f"{host.where}.address", host.address, reason, _overlap_fix(variable))
 
 
-def _judge_address(draft: _Draft, host: Host, number: int, zone_network: IPv4Network) -> None:
+def _check_address(draft: _Draft, host: Host, number: int, zone_network: IPv4Network) -> None:
     first, last = int(zone_network.network_address), int(zone_network.broadcast_address)
     key = f"{host.where}.address"
     if not first <= number <= last:
         fix = f"use an address in {zone_network}, or another zone"
-        draft.refuse(key, host.address, f"outside zone {host.zone}, tier {host.tier} ({zone_network})", fix)
+        draft.add_problem(key, host.address, f"outside zone {host.zone}, tier {host.tier} ({zone_network})", fix)
     elif number in (first, last) and zone_network.prefixlen < 31:  # a /31 has only these two: RFC 3021
-        draft.refuse(
+        draft.add_problem(
             key, host.address, f"the network or broadcast address of {zone_network}", "use an address between them"
         )
     elif number == first + 1 and draft.document.get("lab"):
-        draft.refuse(key, host.address, f"the gateway of {zone_network} in a lab", "start at 2 or higher")
+        draft.add_problem(key, host.address, f"the gateway of {zone_network} in a lab", "start at 2 or higher")
 
 
 def _services(draft: _Draft, pool: Mapping[str, Any]) -> list[Service]:
     """Return the services of a pool's hosts, including those that run on every host."""
     site = {name for one in draft.document["pools"].values() for name in one.get("services", ())}
-    return draft.catalogue.carried(pool.get("services", ()), site)
+    return draft.catalogue.host_services(pool.get("services", ()), site)
 
 
-def _judge_ports(draft: _Draft) -> None:
+def _check_ports(draft: _Draft) -> None:
     """Check that the overrides refer to existing ports, and that no two services on a host share a port."""
     overrides = draft.document.get("ports", {})
-    draft.problems += draft.catalogue.judge_ports(overrides, draft.file, "ports")
+    draft.problems += draft.catalogue.validate_port_overrides(overrides, draft.file, "ports")
     for name, pool in draft.document["pools"].items():
-        for conflict in draft.catalogue.clashes(_services(draft, pool), overrides):
-            draft.refuse(
+        for conflict in draft.catalogue.port_conflicts(_services(draft, pool), overrides):
+            draft.add_problem(
                 f"pools.{name}.services",
                 None,
                 conflict,
@@ -473,7 +479,7 @@ def _judge_ports(draft: _Draft) -> None:
             )
 
 
-def _judge_quorum(draft: _Draft) -> None:
+def _check_quorum(draft: _Draft) -> None:
     """Check that quorum services survive the loss of any zone: an odd number of voters, no majority in one zone.
 
     A single voter is allowed, because a site may choose to have no redundancy.
@@ -492,11 +498,11 @@ def _judge_quorum(draft: _Draft) -> None:
         distribution = ", ".join(f"{zone}: {hosts}" for zone, hosts in sorted(voters.items()))
         if count and count % 2 == 0:
             reason = f"{count} voters ({distribution}) tolerate no more failures than {count - 1}"
-            draft.refuse("pools", service.name, reason, f"place it on {count - 1} or {count + 1} hosts")
+            draft.add_problem("pools", service.name, reason, f"place it on {count - 1} or {count + 1} hosts")
         for zone, hosts in voters.items():
             if count > 1 and hosts >= majority:
                 reason = f"zone {zone} has {hosts} of {count} voters ({distribution}): without it there is no quorum"
-                draft.refuse("pools", service.name, reason, f"place at most {count - majority} in one zone")
+                draft.add_problem("pools", service.name, reason, f"place at most {count - majority} in one zone")
 
 
 def _children(draft: _Draft) -> dict[str, list[str]]:

@@ -10,7 +10,7 @@ from typing import Any
 
 import netaddr  # type: ignore[import-untyped]
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
 
 
 def parse(value: Any, key: str, *, strict: bool = True) -> list[str]:
@@ -31,9 +31,9 @@ def parse(value: Any, key: str, *, strict: bool = True) -> list[str]:
         network = netaddr.IPNetwork(text)
     except (netaddr.AddrFormatError, ValueError):
         fix = "write 10.0.0.5 or 10.0.0.0/24"
-        raise UnfitError(key, value, "neither an address nor a network", fix) from None
+        raise InvalidValueError(key, value, "neither an address nor a network", fix) from None
     if strict and network.ip != network.network:
-        raise UnfitError(key, value, "a host address, not a network address", f"write {network.cidr}")
+        raise InvalidValueError(key, value, "a host address, not a network address", f"write {network.cidr}")
     return [str(network.cidr)]
 
 

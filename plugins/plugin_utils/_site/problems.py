@@ -37,7 +37,7 @@ class Problem:
     fix: str
 
     def __str__(self) -> str:
-        value = "" if self.value is None else f" ({shown(self.value)})"
+        value = "" if self.value is None else f" ({format_value(self.value)})"
         return f"{self.file}: {self.key or 'the file'}{value}: {self.reason}; {self.fix}"
 
 
@@ -49,7 +49,7 @@ class InvalidError(ValueError):
         super().__init__("\n".join(abridged([str(problem) for problem in self.problems])))
 
 
-class UnfitError(ValueError):
+class InvalidValueError(ValueError):
     """A value does not match its type. The arguments are its key, the value, the reason and the fix."""
 
 
@@ -60,7 +60,7 @@ def abridged(lines: Sequence[str]) -> list[str]:
     return first + ([f"and {len(lines) - len(first)} more"] if len(lines) > len(first) else [])
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Format a value for a message, as JSON of at most 60 characters."""
     text = json.dumps(value, default=str, ensure_ascii=False)
     return text if len(text) <= 60 else f"{text[:57]}..."
@@ -75,7 +75,7 @@ def nearest(word: Any, known: Iterable[str], what: str = "known") -> str:
     return f"did you mean {close[0]!r}? {listed}" if close else listed
 
 
-class TwiceError(yaml.constructor.ConstructorError):
+class DuplicateKeyError(yaml.constructor.ConstructorError):
     """A mapping has a duplicate key. The message includes the key, but no value."""
 
 
@@ -93,7 +93,7 @@ class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[mis
             seen: set[str] = set()
             for key in [key for key, _ in node.value if isinstance(key, yaml.ScalarNode)]:
                 if key.value in seen:
-                    raise TwiceError(None, None, f"duplicate key {key.value!r}", key.start_mark)
+                    raise DuplicateKeyError(None, None, f"duplicate key {key.value!r}", key.start_mark)
                 seen.add(key.value)
         super().flatten_mapping(node)
 
@@ -130,19 +130,19 @@ def read(path: Path, name: str | None = None) -> dict[str, Any]:
         limits.check_yaml(text)
         document = yaml.load(text, Loader=Loader)  # noqa: S506 -- a safe loader
     except yaml.YAMLError as error:
-        raise InvalidError([no_yaml(error, text, file)]) from error
+        raise InvalidError([yaml_problem(error, text, file)]) from error
     if not isinstance(document, dict):
         raise InvalidError([Problem(file, "", document, "must be a mapping", "write keys and values")])
     return document
 
 
-def no_yaml(error: yaml.YAMLError, text: str, file: str) -> Problem:
+def yaml_problem(error: yaml.YAMLError, text: str, file: str) -> Problem:
     """Describe an error of the YAML parser."""
     mark = getattr(error, "problem_mark", None)
     where = f"line {mark.line + 1}" if mark else ""
     if isinstance(error, limits.LimitError):
         return Problem(file, where, None, str(error.problem), "simplify the file")
-    reason = odd_space(text, mark) or getattr(error, "problem", None) or str(error)
+    reason = describe_invalid_whitespace(text, mark) or getattr(error, "problem", None) or str(error)
     return Problem(file, where, None, f"not valid YAML: {reason}", "correct the line")
 
 
@@ -155,7 +155,7 @@ def unreadable(data: bytes, file: str) -> tuple[Problem, ...]:
     except InvalidError as error:
         return error.problems
     except yaml.YAMLError as error:
-        return (no_yaml(error, text, file),)
+        return (yaml_problem(error, text, file),)
     return ()
 
 
@@ -177,7 +177,7 @@ def _utf8(data: bytes, file: str) -> str:
         raise InvalidError([Problem(file, f"line {line}", None, "is not UTF-8", "save the file as UTF-8")]) from None
 
 
-def odd_space(text: str, mark: Any) -> str:
+def describe_invalid_whitespace(text: str, mark: Any) -> str:
     """Describe the invalid whitespace at the parser's error position `mark`, or return an empty string."""
     before, line = ["", *text.splitlines(), "", ""][mark.line : mark.line + 2] if mark else ("", "")
     if "\t" in line[: len(line) - len(line.lstrip())]:
@@ -185,7 +185,7 @@ def odd_space(text: str, mark: Any) -> str:
     return "this line or the previous one contains a non-breaking space" if "\xa0" in before + line else ""
 
 
-def misread(value: bool) -> tuple[str, str]:
+def boolean_hint(value: bool) -> tuple[str, str]:
     """Return the reason and the fix for a boolean where a string is expected."""
     return f"YAML reads {'yes and on as true' if value else 'no and off as false'}", "quote the value"
 
@@ -198,34 +198,39 @@ def _validator(schema: str) -> Any:
     return Draft202012Validator(json.loads((SCHEMAS / f"{schema}.json").read_text(encoding="utf-8")))
 
 
-def structure(document: Any, schema: str, file: str) -> list[Problem]:
+def schema_problems(document: Any, schema: str, file: str) -> list[Problem]:
     """Validate a document against `schemas/<schema>.json`. The description of each leaf serves as the fix."""
-    problems = [problem for error in _validator(schema).iter_errors(document) for problem in _translated(error, file)]
+    problems = [
+        problem for error in _validator(schema).iter_errors(document) for problem in _translate_error(error, file)
+    ]
     return sorted(problems, key=lambda problem: [part.zfill(6) for part in re.split(r"(\d+)", problem.key)])
 
 
-def _translated(error: Any, file: str) -> Iterator[Problem]:
+def _translate_error(error: Any, file: str) -> Iterator[Problem]:
     """Convert one jsonschema error to problems."""
-    key, value, schema = joined(error.absolute_path), error.instance, error.schema
+    key, value, schema = format_path(error.absolute_path), error.instance, error.schema
     expected = schema.get("description", "")
     is_name = "propertyNames" in list(error.relative_schema_path)[-2:]
     if isinstance(value, bool) and "string" in schema.get("type", ()):
         yield Problem(
-            file, joined([*error.absolute_path, str(value).lower()]) if is_name else key, value, *misread(value)
+            file,
+            format_path([*error.absolute_path, str(value).lower()]) if is_name else key,
+            value,
+            *boolean_hint(value),
         )
     elif is_name:
-        yield Problem(file, joined([*error.absolute_path, str(value)]), None, "not a valid name", expected)
+        yield Problem(file, format_path([*error.absolute_path, str(value)]), None, "not a valid name", expected)
     elif error.validator == "additionalProperties":
         known = schema.get("properties", {})
         for name in value.keys() - known.keys():
-            key = joined([*error.absolute_path, str(name)])
+            key = format_path([*error.absolute_path, str(name)])
             yield Problem(file, key, value[name], "unknown key", nearest(name, known))
     elif error.validator == "required":
         for name in [name for name in error.validator_value if name not in value]:
             description = schema.get("properties", {}).get(name, {}).get("description", "")
             yield Problem(
                 file,
-                joined([*error.absolute_path, name]),
+                format_path([*error.absolute_path, name]),
                 None,
                 "missing",
                 f"specify {description}" if description else "add it",
@@ -239,7 +244,9 @@ def _translated(error: Any, file: str) -> Iterator[Problem]:
             nearest(value, map(str, error.validator_value), "possible"),
         )
     elif error.validator == "type":
-        yield Problem(file, key, value, f"must be {_words(error.validator_value)}", expected or "correct the value")
+        yield Problem(
+            file, key, value, f"must be {_describe_types(error.validator_value)}", expected or "correct the value"
+        )
     elif error.validator == "uniqueItems":
         yield Problem(file, key, value, "contains a duplicate item", "list each item once")
     else:
@@ -255,11 +262,11 @@ _TYPES: Mapping[str, str] = {
 }
 
 
-def _words(types: str | list[str]) -> str:
+def _describe_types(types: str | list[str]) -> str:
     return " or ".join(_TYPES[name] for name in ([types] if isinstance(types, str) else types))
 
 
-def joined(path: Iterable[str | int]) -> str:
+def format_path(path: Iterable[str | int]) -> str:
     """Format a key path, such as `pools.data.hosts[2].address`."""
     text = ""
     for part in path:

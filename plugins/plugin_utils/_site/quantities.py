@@ -19,7 +19,7 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError, nearest
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, nearest
 
 Declaration = Mapping[str, Any]
 
@@ -58,16 +58,16 @@ def converted(value: Any, declaration: Declaration, key: str, default: Any = Non
     unit = declaration.get("unit", "")
     note = f" (a number without a unit is in {unit})" if unit and re.fullmatch(_NUMBER, str(value).strip()) else ""
     if "min" in declaration and amount < _amount(declaration["min"], declaration, key):
-        raise UnfitError(key, value, f"too small{note}", f"the minimum is {declaration['min']}")
+        raise InvalidValueError(key, value, f"too small{note}", f"the minimum is {declaration['min']}")
     if "max" in declaration and amount > _amount(declaration["max"], declaration, key):
-        raise UnfitError(key, value, f"too large{note}", f"the maximum is {declaration['max']}")
+        raise InvalidValueError(key, value, f"too large{note}", f"the maximum is {declaration['max']}")
     if declaration["type"] == "count":
         return int(amount)
     if not unit:
         return _canonical(str(value), declaration["type"])
     units = amount / _amount(f"1{unit}", declaration, key)
     if units.denominator != 1 and declaration["type"] == "duration":
-        raise UnfitError(key, value, f"not a multiple of 1{unit}", f"write {int(units) + 1}{unit}")
+        raise InvalidValueError(key, value, f"not a multiple of 1{unit}", f"write {int(units) + 1}{unit}")
     return int(units)
 
 
@@ -76,16 +76,16 @@ def _amount(value: Any, declaration: Declaration, key: str) -> Fraction:
     kind, text = declaration["type"], str(value).strip()
     if kind == "count":
         if not re.fullmatch(r"[0-9]{1,20}", text):
-            raise UnfitError(key, value, "not a count", "write an integer, 0 or more")
+            raise InvalidValueError(key, value, "not a count", "write an integer, 0 or more")
         return Fraction(text)
     if re.fullmatch(_NUMBER, text):
         if "unit" not in declaration:
-            raise UnfitError(key, value, f"a {kind} needs a unit", f"write it like {_EXAMPLES[kind]}")
+            raise InvalidValueError(key, value, f"a {kind} needs a unit", f"write it like {_EXAMPLES[kind]}")
         text += declaration["unit"]
     units = _SIZES if kind == "size" else _DURATIONS
     parts = _parts(text.lower() if kind == "size" else text)
     if not parts or any(unit not in units for _, unit in parts) or (kind == "size" and len(parts) > 1):
-        raise UnfitError(key, value, f"not a {kind}", f"write it like {_EXAMPLES[kind]}")
+        raise InvalidValueError(key, value, f"not a {kind}", f"write it like {_EXAMPLES[kind]}")
     return sum((Fraction(number) * units[unit] for number, unit in parts), Fraction())
 
 
@@ -109,9 +109,9 @@ def _canonical(text: str, kind: str) -> str:
 def _map(value: Any, declaration: Declaration, key: str, default: Mapping[str, Any]) -> dict[str, Any]:
     known = [*default, *declaration.get("keys", ())]
     if value is not None and not isinstance(value, Mapping):
-        raise UnfitError(key, value, "must be a mapping", f"its keys are {', '.join(known)}")
+        raise InvalidValueError(key, value, "must be a mapping", f"its keys are {', '.join(known)}")
     for name in value or {}:
         if name not in known:
-            raise UnfitError(f"{key}.{name}", None, "unknown key", nearest(name, known))
+            raise InvalidValueError(f"{key}.{name}", None, "unknown key", nearest(name, known))
     merged = {**default, **(value or {})}
     return {name: converted(one, declaration["values"], f"{key}.{name}") for name, one in merged.items()}

@@ -13,19 +13,19 @@ from typing import Any
 from ansible.template import is_trusted_as_template
 from jinja2 import Environment, TemplateSyntaxError
 
-UNSAFE = "if it is a template for another application, put !unsafe before the value"
+UNSAFE_HINT = "if it is a template for another application, put !unsafe before the value"
 
 _JINJA = Environment(extensions=[f"jinja2.ext.{name}" for name in ("debug", "do", "i18n", "loopcontrols")])  # noqa: S701
 
 
-def broken(value: Any, key: str) -> Iterator[str]:
+def invalid_templates(value: Any, key: str) -> Iterator[str]:
     """Yield the keys of all strings in a value that Ansible would evaluate, and that are not valid Jinja."""
     if isinstance(value, dict):
         for name, one in value.items():
-            yield from broken(one, f"{key}.{name}")
+            yield from invalid_templates(one, f"{key}.{name}")
     elif isinstance(value, list):
         for number, one in enumerate(value):
-            yield from broken(one, f"{key}[{number}]")
+            yield from invalid_templates(one, f"{key}[{number}]")
     elif isinstance(value, str) and re.search("{[{%#]", value) and is_trusted_as_template(value) and not _valid(value):
         yield key
 

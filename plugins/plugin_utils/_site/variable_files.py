@@ -16,14 +16,14 @@ from ansible.parsing.vault import is_encrypted
 from ansible.utils.vars import load_extra_vars
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import hints, limits
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import arrange
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
     abridged,
     bytes_of,
-    no_yaml,
     unreadable,
+    yaml_problem,
 )
 
 
@@ -37,7 +37,7 @@ def check(
 
     :raises InvalidError: with every problem that was found.
     """
-    problems = list(arrange(load_extra_vars(loader), "--extra-vars", secret=True))
+    problems = list(coerce_variables(load_extra_vars(loader), "--extra-vars", secret=True))
     files = []
     for folder in ("group_vars", "host_vars"):
         for file in map(str, loader.find_vars_files(str(directory), folder)):
@@ -48,7 +48,7 @@ def check(
                 continue
             if isinstance(variables, dict):
                 files.append(hints.VariableFile(Path(file), directory / folder, text, dict(variables)))
-                problems += arrange(variables, file, own=own, secret=not text)
+                problems += coerce_variables(variables, file, own=own, secret=not text)
     if problems:
         raise InvalidError(problems)
     return abridged(list(hints.warnings(files, groups, hosts)))
@@ -72,5 +72,5 @@ def _within_limits(text: str, file: str) -> str:
     try:
         limits.check_yaml(text)
     except limits.LimitError as error:
-        raise InvalidError([no_yaml(error, text, file)]) from None
+        raise InvalidError([yaml_problem(error, text, file)]) from None
     return text

@@ -44,7 +44,7 @@ def _public(private: str) -> str:
         return ""
 
 
-def judge(file: str, status: int, said: str) -> bool:
+def was_key_accepted(file: str, status: int, said: str) -> bool:
     """Return whether the server accepted the key in a file, based on ssh's DEBUG1 output (OpenSSH sshconnect2.c).
 
     Another key may also be accepted, so the exit status alone proves nothing. Raises DeployKeyError if inconclusive.

@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 _PROXY = re.compile(r"(?:^|\s)-J|proxy(?:jump|command)", re.IGNORECASE)
 
 
-def named(text: str) -> set[str]:
+def candidate_hosts(text: str) -> set[str]:
     """Return every word in ssh arguments or a setting that could be a jump host, if the text configures a proxy.
 
     A ProxyCommand can be any command, so it is not parsed. The caller matches the words against the site's hosts.
@@ -26,7 +26,7 @@ def named(text: str) -> set[str]:
     return {host for host in hosts if re.fullmatch(r"[\w.:][\w.:-]*", host)}
 
 
-def way(connections: Iterable[Sequence[str]], ask: Callable[[Sequence[str]], str]) -> set[str]:
+def resolve_hops(connections: Iterable[Sequence[str]], ask: Callable[[Sequence[str]], str]) -> set[str]:
     """Return the names and addresses that the connections pass through, including chained jump hosts.
 
     connections: ssh command lines, with the destination last. ask: returns the `ssh -G` output for a command line.
@@ -36,7 +36,7 @@ def way(connections: Iterable[Sequence[str]], ask: Callable[[Sequence[str]], str
     with ThreadPoolExecutor(8) as pool:
         while pending:
             lines = [line for output in pool.map(ask, pending) for line in output.splitlines()]
-            new = {host for line in lines for host in named(line)} - hops
+            new = {host for line in lines for host in candidate_hosts(line)} - hops
             if hops:  # a jump host name may be an alias in the ssh configuration
                 new |= {line.split()[1] for line in lines if line.startswith("hostname ")} - hops
             hops |= new
@@ -44,6 +44,6 @@ def way(connections: Iterable[Sequence[str]], ask: Callable[[Sequence[str]], str
     return hops
 
 
-def effective(argv: Sequence[str]) -> str:
+def effective_config(argv: Sequence[str]) -> str:
     """Return the effective ssh configuration for a command line, without connecting."""
     return subprocess.run([*argv[:-1], "-G", argv[-1]], capture_output=True, text=True, check=False).stdout

@@ -42,7 +42,7 @@ def lines(text: str) -> list[Line]:
     return [line for line in map(Line.of, text.splitlines()) if line]
 
 
-def learned(text: str, keys: Collection[str]) -> str:
+def missing_entries(text: str, keys: Collection[str]) -> str:
     """Return the lines to add, so that names with one of the keys (`type base64`) have all the keys of that type."""
     existing = lines(text)
     known = {(line.names, line.public) for line in existing}
@@ -56,7 +56,7 @@ def learned(text: str, keys: Collection[str]) -> str:
     return "".join(f"{names} {key}\n" for names, key in dict.fromkeys(missing))
 
 
-def forgotten(text: str, keys: Collection[str]) -> str:
+def without_obsolete_keys(text: str, keys: Collection[str]) -> str:
     """Return the text without the other keys that have exactly the same names and type as one of these keys."""
     own_entries = {(line.names, line.kind) for line in lines(text) if line.public in keys}
     kept = []
@@ -67,9 +67,9 @@ def forgotten(text: str, keys: Collection[str]) -> str:
     return "".join(kept)
 
 
-def learn(file: Path, keys: Collection[str], *, check: bool) -> bool:
+def add_keys(file: Path, keys: Collection[str], *, check: bool) -> bool:
     """Add the missing entries to a file. Returns whether it changed, or would in check mode. Raises OSError."""
-    with _locked(file, lambda: learned(file.read_text(), keys), check=check) as additions:
+    with _locked(file, lambda: missing_entries(file.read_text(), keys), check=check) as additions:
         if additions and not check:
             with file.open("a+b") as stream:
                 stream.seek(max(0, stream.tell() - 1))
@@ -80,9 +80,9 @@ def learn(file: Path, keys: Collection[str], *, check: bool) -> bool:
         return bool(additions)
 
 
-def forget(file: Path, keys: Collection[str], *, check: bool) -> bool:
+def remove_obsolete_keys(file: Path, keys: Collection[str], *, check: bool) -> bool:
     """Remove the obsolete entries from a file. Returns the same as `add_keys`. Raises OSError."""
-    with _locked(file, lambda: forgotten(file.read_text(), keys), check=check) as text:
+    with _locked(file, lambda: without_obsolete_keys(file.read_text(), keys), check=check) as text:
         if text == file.read_text():
             return False
         if not check:

@@ -67,12 +67,12 @@ class MembersAction(ActionBase):  # type: ignore[misc]
             raise InvalidError(
                 [Problem("the command line", "site_service", one, reason, nearest(one, placed)) for one in absent]
             )
-        tagged = plays.asked(self.catalogue, context.CLIARGS.get("tags", ()) if tags else ())
+        tagged = plays.selected_by_tags(self.catalogue, context.CLIARGS.get("tags", ()) if tags else ())
         return chosen or ([] if len(tagged) == len(self.catalogue.services) else sorted(tagged))
 
     def carriers(self) -> dict[str, list[str]]:
         """Return the hosts of each service of the site."""
-        return {service.name: self.inventory.carriers(service.name, self.catalogue) for service in self.placed()}
+        return {service.name: self.inventory.host_names(service.name, self.catalogue) for service in self.placed()}
 
     def services(self, host: str, only: Collection[str]) -> list[catalogue.Service]:
         """Return the services of a host. only: empty for all."""

@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 
 #: Guard keys that are slow to evaluate and that a status check does not need.
-FOR_STOPPING = ("lock", "controller", "sentinels", "zones", "cluster", "program")
+STOP_ONLY_KEYS = ("lock", "controller", "sentinels", "zones", "cluster", "program")
 
 
 def services_of(
@@ -22,7 +22,9 @@ def services_of(
     """Return the services of a host in these groups, in dependency order. only: empty for all."""
     site = inventory.groups_with_hosts()
     carried = {
-        service.name for service in catalogue.carried(groups, site) if not service.everywhere or service.concerns(site)
+        service.name
+        for service in catalogue.host_services(groups, site)
+        if not service.everywhere or service.is_in_inventory(site)
     }
     return [catalogue.services[name] for name in catalogue.order() if name in carried and (not only or name in only)]
 
@@ -45,7 +47,7 @@ def members(
         client_cert = next((cert.name for cert in service.certificates if "client" in cert.usage), None)
         own_ca = any(spec.port in cert.ports for cert in service.certificates)
         return {
-            "url": f"https://{probes.place({'address': address}, port)}{spec.path}",
+            "url": f"https://{probes.host_port({'address': address}, port)}{spec.path}",
             **({"ca": f"{pki}/ca.crt"} if own_ca else {}),
             **({"certificate": f"{pki}/{client_cert}.crt", "key": f"{pki}/{client_cert}.key"} if client_cert else {}),
         }
@@ -77,6 +79,8 @@ def with_guards(
     result = []
     for member in specs:
         service = catalogue.service(member["service"])
-        guard = role_variables.read(service, "guard", variables, templar, loader, without=() if lock else FOR_STOPPING)
+        guard = role_variables.read(
+            service, "guard", variables, templar, loader, without=() if lock else STOP_ONLY_KEYS
+        )
         result.append({**member, "guard": guard or None})
     return result

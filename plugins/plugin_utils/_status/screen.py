@@ -16,9 +16,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import col
 
 Entry = Mapping[str, Any]
 #: Maximum number of a service's members to list by name per zone. Larger groups are shown as a count.
-NAMED = 2
-MOST_PROBLEMS = 12
-LABEL = len("Restore tests") + 2
+MAX_NAMED_MEMBERS = 2
+MAX_PROBLEMS = 12
+LABEL_WIDTH = len("Restore tests") + 2
 
 
 def _lag(lag: int, unit: str) -> str:
@@ -45,10 +45,13 @@ def _member(service: Entry, member: Entry) -> str:
 def _cells(service: Entry, zone: str) -> list[str]:
     members = [member for member in service["members"] if member["zone"] == zone]
     agents = len(members) > 1 and not any(member["role"] for member in service["members"])
-    if len(members) <= NAMED and not agents:
+    if len(members) <= MAX_NAMED_MEMBERS and not agents:
         return [_member(service, member) for member in members] or ["-"]
     up = sum(member["state"] in ("healthy", "degraded") for member in members)
-    return [f"{up}/{len(members)} up", *[_member(service, member) for member in members if member["leader"]][:NAMED]]
+    return [
+        f"{up}/{len(members)} up",
+        *[_member(service, member) for member in members if member["leader"]][:MAX_NAMED_MEMBERS],
+    ]
 
 
 def _table(status: Entry, width: int) -> list[str]:
@@ -81,7 +84,7 @@ def _headline(status: Entry) -> str:
     if not down and status["state"] != "healthy":
         parts.append("every service is serving")
     if unreachable:
-        parts.append(f"unreachable: {human.some([*(f'zone {zone}' for zone in zones), *hosts])}")
+        parts.append(f"unreachable: {human.abbreviate([*(f'zone {zone}' for zone in zones), *hosts])}")
     elif any(entry["severity"] == "critical" for entry in status["alerts"] or ()):
         parts.append("critical alerts are firing")
     detail = "; ".join(parts)
@@ -115,13 +118,13 @@ def _facts(status: Entry) -> Iterator[tuple[str, str]]:
     if status["alerts"] is not None:
         counts = Counter(f"{entry['name']} ({entry['severity']})" for entry in status["alerts"])
         firing = [name if count == 1 else f"{count} x {name}" for name, count in counts.items()]
-        yield "Alerts", human.some(firing, 10) or "none firing"
+        yield "Alerts", human.abbreviate(firing, 10) or "none firing"
     elif any(entry["name"] == "alertmanager" for entry in status["services"]):
         yield "Alerts", "unknown: no Alertmanager responded"
     if not all(entry["error"] for entry in status["hosts"]):
         yield (
             "Reboot needed",
-            human.some([entry["name"] for entry in status["hosts"] if entry["reboot_needed"]], 12) or "none",
+            human.abbreviate([entry["name"] for entry in status["hosts"] if entry["reboot_needed"]], 12) or "none",
         )
 
 
@@ -138,9 +141,9 @@ def _problems(status: Entry) -> list[str]:
         if host["error"]:
             errors.setdefault(host["error"], []).append(host["name"])
     return [
-        *(f"{human.some(hosts)} (?): {error}" for error, hosts in errors.items()),
+        *(f"{human.abbreviate(hosts)} (?): {error}" for error, hosts in errors.items()),
         *(
-            f"{name}{f' on {human.some(hosts)}' if hosts else ''}: {problem}"
+            f"{name}{f' on {human.abbreviate(hosts)}' if hosts else ''}: {problem}"
             for (name, problem), hosts in by_problem.items()
         ),
     ]
@@ -155,10 +158,12 @@ def wrapped(text: str, width: int, first: str = "", indent: int = 0) -> list[str
 def lines(status: Entry, width: int = 80, notes: Sequence[str] = ()) -> list[str]:
     """Return the lines of the status screen. notes: additional problems to list."""
     width = max(width, 40)
-    facts = [line for label, text in _facts(status) for line in wrapped(text, width, label.ljust(LABEL), LABEL)]
+    facts = [
+        line for label, text in _facts(status) for line in wrapped(text, width, label.ljust(LABEL_WIDTH), LABEL_WIDTH)
+    ]
     problems = _problems(status)
-    if len(problems) > MOST_PROBLEMS:
-        problems[MOST_PROBLEMS:] = [f"and {len(problems) - MOST_PROBLEMS} more: see `holdfast status --json`"]
+    if len(problems) > MAX_PROBLEMS:
+        problems[MAX_PROBLEMS:] = [f"and {len(problems) - MAX_PROBLEMS} more: see `holdfast status --json`"]
     listed = [line for problem in [*problems, *notes] for line in wrapped(problem[:400], width, "- ", 2)]
     blocks = [wrapped(_headline(status), width), _table(status, width) if status["services"] else [], facts, listed]
     return [line for block in blocks if block for line in ("", *block)][1:]

@@ -104,7 +104,7 @@ def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry
         expiry_text = f"expires in {human.duration(expires - now)}" if expires > now else "has expired"
         problems.append(f"the certificate on {holder} {expiry_text if expires else 'cannot be read'}")
     if failed := site["failed"].get(service.name):
-        problems.append(f"verification failed on {human.some(failed)}")
+        problems.append(f"verification failed on {human.abbreviate(failed)}")
     healthy = not problems and all(entry["state"] == "healthy" for entry in members)
     return {
         "name": service.name,

@@ -3,11 +3,11 @@
 - name: Check which hosts are reachable
   ansible.builtin.ping:
   ignore_unreachable: true
-  register: __common_there
+  register: __common_ping
 
 - name: Continue with the reachable hosts only
   ansible.builtin.meta: end_host
-  when: __common_there.unreachable | default(false)
+  when: __common_ping.unreachable | default(false)
 
 - name: Check that a member to remove is specified
   ansible.builtin.assert:

@@ -59,14 +59,14 @@
     hosts: "{{ ansible_play_hosts_all }}"
     figures: "{{ ansible_play_hosts | map('extract', hostvars, 'recorded_figures') | combine }}"
     reasons: "{{ __common_reasons }}"
-    unreachable: "{{ (ansible_play_hosts_all | difference(ansible_play_hosts) | difference(__common_reasons)) | union(__common_silent) }}"
+    unreachable: "{{ (ansible_play_hosts_all | difference(ansible_play_hosts) | difference(__common_reasons)) | union(__common_unreachable) }}"
   vars:
-    __common_silent: >-
+    __common_unreachable: >-
       {{ ansible_play_hosts_all | map('extract', hostvars) | selectattr('__common_witnessed.unreachable', 'defined')
       | selectattr('__common_witnessed.unreachable') | map(attribute='inventory_hostname') }}
-    __common_begun: "{{ ansible_play_hosts_all | map('extract', hostvars) | selectattr('__common_failed', 'defined') }}"
+    __common_participants: "{{ ansible_play_hosts_all | map('extract', hostvars) | selectattr('__common_failed', 'defined') }}"
     __common_reasons: >-
-      {{ dict(__common_begun | map(attribute='inventory_hostname') | zip(__common_begun | map(attribute='__common_failed')))
+      {{ dict(__common_participants | map(attribute='inventory_hostname') | zip(__common_participants | map(attribute='__common_failed')))
       | dict2items | selectattr('value') | items2dict }}
   run_once: true
 

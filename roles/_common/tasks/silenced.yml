@@ -14,14 +14,14 @@
     password: "{{ lookup('holdfast.platform.secret', 'alertmanager/web') }}"
   delegate_to: "{{ item }}"
   loop: "{{ groups['alertmanager'] | default([]) | reject('equalto', remove_host | default('')) }}"
-  loop_control: {break_when: not __common_told.unreachable | default(false)}
+  loop_control: {break_when: not __common_silence_result.unreachable | default(false)}
   when: inventory_hostname == ansible_play_batch[0]
   ignore_unreachable: true
   any_errors_fatal: false
-  register: __common_told
+  register: __common_silence_result
 
 - name: Report the silence result
   ansible.builtin.debug:
-    msg: "{{ __common_told.results[-1].msg }}"
-  when: __common_told.results | default([]) | rejectattr('skipped', 'defined') | length > 0
-  failed_when: silenced_needed | default(false) and __common_told.results[-1].unreachable | default(false)
+    msg: "{{ __common_silence_result.results[-1].msg }}"
+  when: __common_silence_result.results | default([]) | rejectattr('skipped', 'defined') | length > 0
+  failed_when: silenced_needed | default(false) and __common_silence_result.results[-1].unreachable | default(false)

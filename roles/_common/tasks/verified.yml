@@ -12,9 +12,9 @@
     - name: Save the problems for the final report
       ansible.builtin.set_fact:
         verify_wrong: "{{ verify_wrong | default([]) + __common_reasons }}" # noqa: var-naming[no-role-prefix]
-        verify_failed: "{{ verify_failed | default([]) + ([verified_service] if __common_said else []) }}" # noqa: var-naming[no-role-prefix]
+        verify_failed: "{{ verify_failed | default([]) + ([verified_service] if __common_failure else []) }}" # noqa: var-naming[no-role-prefix]
         ansible_failed_result: {}
       vars:
-        __common_said: "{{ ansible_failed_result | default({}, true) }}"
+        __common_failure: "{{ ansible_failed_result | default({}, true) }}"
         __common_reasons: >-
-          {{ [verified_service ~ ': ' ~ ansible_failed_task.name ~ ': ' ~ (__common_said.msg | default('failed'))] if __common_said else [] }}
+          {{ [verified_service ~ ': ' ~ ansible_failed_task.name ~ ': ' ~ (__common_failure.msg | default('failed'))] if __common_failure else [] }}

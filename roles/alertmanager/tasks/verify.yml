@@ -4,5 +4,5 @@
     units: ["{{ __alertmanager_unit }}"]
     checks:
       - argv: [amtool, "--http.config.file=/etc/holdfast/alertmanager/client.yml", "--alertmanager.url={{ __alertmanager_url }}", -o, json, cluster, show]
-        expect: "{{ __alertmanager_all }}"
+        expect: "{{ __alertmanager_members_pattern }}"
         says: the Alertmanager cluster is missing members

@@ -15,7 +15,7 @@ __alertmanager_options:
   - --cluster.tls-config=/etc/holdfast/alertmanager/cluster.yml
 
 # Matches a cluster status that lists every member's address, in any order.
-__alertmanager_all: >-
+__alertmanager_members_pattern: >-
   {{ '(?=.*"' ~ (alertmanager_members | map(attribute='address') | map('regex_escape') | join(':[0-9]+")(?=.*"')) ~ ':[0-9]+")' }}
 
 # Credentials for users and applications. The user name alternates with each password, so that both logins work during a rotation.

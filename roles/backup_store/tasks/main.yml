@@ -14,10 +14,10 @@
 
 - name: Move aside corrupt images whose data loss is confirmed
   ansible.builtin.command:
-    argv: "{{ ['/usr/local/lib/holdfast/backup-store', 'give-up'] + __backup_store_given_up }}"
-  when: __backup_store_given_up | length > 0
-  register: __backup_store_aside
-  changed_when: __backup_store_aside.stdout | length > 0
+    argv: "{{ ['/usr/local/lib/holdfast/backup-store', 'give-up'] + __backup_store_confirmed_images }}"
+  when: __backup_store_confirmed_images | length > 0
+  register: __backup_store_moved_images
+  changed_when: __backup_store_moved_images.stdout | length > 0
 
 - name: Start or restart the backup store
   holdfast.platform.member:

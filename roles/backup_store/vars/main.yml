@@ -21,7 +21,7 @@ __backup_store_keys: >-
   | holdfast.platform.authorized_keys('/etc/holdfast/backup-store/keys') }}
 
 # Quotas by service.
-__backup_store_spaces: >-
+__backup_store_service_quotas: >-
   {{ dict(backup_store_accounts | map(attribute='service') | product([backup_store_quota])) | combine(backup_store_quotas) }}
 
 __backup_store_checks:
@@ -34,4 +34,4 @@ __backup_store_checks:
 __backup_store_rotating: "{{ lookup('holdfast.platform.backup_rotation', backup_store_rotation_phase, 'backup_store').secrets }}"
 
 # Images, on any backup store, whose data loss the operator has confirmed in a list or a comma-separated string.
-__backup_store_given_up: "{{ [site_give_up | default([])] | flatten | join(',') | split(',') | map('trim') | select('match', 'image/') | list }}"
+__backup_store_confirmed_images: "{{ [site_give_up | default([])] | flatten | join(',') | split(',') | map('trim') | select('match', 'image/') | list }}"

@@ -5,7 +5,7 @@
   vars: {ansible_become: false}
   changed_when: false
   check_mode: false
-  register: __base_asked
+  register: __base_login_result
   when: not ansible_user | default('') and ansible_connection | default('') != 'local'
 
 - name: Check that the login user will still be allowed to log in
@@ -25,7 +25,7 @@
 - name: Find the jump hosts of the inventory and of this run
   ansible.builtin.set_fact:
     __base_jump_hosts: "{{ lookup('holdfast.platform.jump_hosts') }}"
-    __base_way: "{{ lookup('holdfast.platform.jump_hosts', here=true) }}"
+    __base_run_jump_hosts: "{{ lookup('holdfast.platform.jump_hosts', here=true) }}"
   run_once: true
 
 # This host would stay reachable, so the bundle's lockout protection below would not detect the problem.
@@ -36,7 +36,7 @@
       base_ssh_forwarding is false for {{ inventory_hostname }}, but this run uses it as a jump host; nothing was changed on this host.
       Set base_ssh_forwarding: true in the inventory for this host
     quiet: true
-  when: inventory_hostname in __base_way
+  when: inventory_hostname in __base_run_jump_hosts
 
 - name: Install the packages
   holdfast.platform.packages:
@@ -69,7 +69,7 @@
 - name: Set the host name
   ansible.builtin.hostname:
     name: "{{ __base_name }}"
-  when: __base_name != __base_is_called
+  when: __base_name != __base_current_name
 
 # New accounts have no password. Existing passwords are kept, because they may be the only way to become root until passwordless sudo works.
 - name: Create the administrator accounts

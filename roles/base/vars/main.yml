@@ -34,7 +34,7 @@ __base_deploy: >-
                                  + lookup('holdfast.platform.public_keys', 'base/deploy_key')}} }}
 
 # The login user of this run, before sudo. Empty if the run does not use SSH.
-__base_login: "{{ ansible_user | default(__base_asked.stdout | default(''), true) }}"
+__base_login: "{{ ansible_user | default(__base_login_result.stdout | default(''), true) }}"
 
 # The sshd ports. During a port change, 22 stays open until the run itself connects through the new port (ansible_port).
 __base_ssh_port: "{{ lookup('holdfast.platform.port', 'base', 'ssh') }}"
@@ -56,7 +56,7 @@ __base_validate:
 __base_name: "{{ inventory_hostname | regex_replace(*__base_short_name) | replace('.', '-') }}"
 __base_short_name: ['^(?![0-9.]+$)([^.]+)\..*$', '\1']
 # The current host name, as collected at the start of a site deployment. This saves a module call.
-__base_is_called: "{{ (site_found | default({})).name | default('') }}"
+__base_current_name: "{{ (site_found | default({})).name | default('') }}"
 
 # The checks that `verify` runs on a host.
 __base_checks:
@@ -68,14 +68,14 @@ __base_checks:
   - argv: [chronyc, -n, tracking]
     expect: "^Leap status +: {{ base_time_servers | holdfast.platform.listed | ternary('Normal', '') }}"
     says: chrony is not synchronized with a time server
-  - argv: [getent, hosts, "{{ __base_furthest.fqdn }}"]
-    expect: "^{{ __base_furthest.address | regex_escape }}\\s"
+  - argv: [getent, hosts, "{{ __base_last_host.fqdn }}"]
+    expect: "^{{ __base_last_host.address | regex_escape }}\\s"
     says: the name of a site host does not resolve on this host
 __base_firewall_checks:
   - argv: [/usr/sbin/nft, list, chain, inet, holdfast, input]
     expect: policy drop;
     says: the firewall does not drop undeclared traffic
-__base_furthest: "{{ lookup('holdfast.platform.hosts', 'site') | last }}"
+__base_last_host: "{{ lookup('holdfast.platform.hosts', 'site') | last }}"
 
 # The base role's own secrets whose rotation is in the current phase.
 __base_rotating_own: "{{ lookup('holdfast.platform.rotating', 'base', base_rotation_phase) }}"

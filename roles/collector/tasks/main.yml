@@ -1,6 +1,6 @@
 ---
 - name: Deploy the collector if the site has a log backend
-  when: __collector_asked
+  when: __collector_enabled
   block:
     - name: Check the paths of the log files
       ansible.builtin.assert:
@@ -16,13 +16,13 @@
         url: "{{ collector_mirror_url }}"
         directory: "{{ mirror_directory | default(omit) }}"
         lock: "{{ mirror_lock | default(omit) }}"
-      register: __collector_program
+      register: __collector_binary
 
     # The collector rereads the certificate for each connection.
     - name: Issue the certificate
       holdfast.platform.certificate:
         service: collector
-      when: __collector_loki or __collector_counted
+      when: __collector_loki or __collector_metrics_enabled
 
     - name: Apply the configuration
       holdfast.platform.bundle:
@@ -36,5 +36,5 @@
       holdfast.platform.member:
         service: collector
         units: ["{{ __collector_unit }}", "{{ __collector_timer }}"]
-        effects: "{{ __collector_bundle.effects | combine({__collector_unit: 'restart'} if __collector_program.programs | default([]) else {}) }}"
+        effects: "{{ __collector_bundle.effects | combine({__collector_unit: 'restart'} if __collector_binary.programs | default([]) else {}) }}"
         bundles: [collector]

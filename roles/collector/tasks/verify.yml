@@ -1,6 +1,6 @@
 ---
 - name: Check the collector if the site has a log backend
-  when: __collector_asked
+  when: __collector_enabled
   block:
     - name: Generate the test record
       ansible.builtin.set_fact:

@@ -1,19 +1,19 @@
 ---
 # The collector runs only if the site has a log backend.
-__collector_asked: "{{ __collector_stored or __collector_loki }}"
-__collector_stored: "{{ lookup('holdfast.platform.hosts', 'logs') | length > 0 }}"
+__collector_enabled: "{{ __collector_uses_elasticsearch or __collector_loki }}"
+__collector_uses_elasticsearch: "{{ lookup('holdfast.platform.hosts', 'logs') | length > 0 }}"
 __collector_loki: "{{ lookup('holdfast.platform.hosts', 'loki') | length > 0 }}"
 
 __collector_unit: holdfast-collector.service
 __collector_timer: holdfast-collector-refresh.timer
 __collector_directory: /etc/holdfast/collector
 __collector_pki: /etc/holdfast/pki/collector
-__collector_store: /var/lib/holdfast/collector
+__collector_data_directory: /var/lib/holdfast/collector
 # Traces are collected only if the site has Jaeger.
-__collector_traced: "{{ lookup('holdfast.platform.hosts', 'jaeger') | length > 0 }}"
+__collector_traces_enabled: "{{ lookup('holdfast.platform.hosts', 'jaeger') | length > 0 }}"
 # Metrics are collected only if something scrapes them.
-__collector_counted: "{{ lookup('holdfast.platform.sources', 'collector', 'metrics') | length > 0 }}"
-__collector_heard: "{{ __collector_traced or __collector_counted }}"
+__collector_metrics_enabled: "{{ lookup('holdfast.platform.sources', 'collector', 'metrics') | length > 0 }}"
+__collector_otlp_enabled: "{{ __collector_traces_enabled or __collector_metrics_enabled }}"
 __collector_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'http') }}"
 __collector_self: "{{ lookup('holdfast.platform.hosts', 'collector') | selectattr('name', 'equalto', inventory_hostname) | first }}"
 
@@ -23,8 +23,8 @@ __collector_files:
   /etc/holdfast/collector/login.json:
     mode: "0600"
     effect: none
-    content: "{{ {'user': __collector_login.user, 'password': __collector_login.password} | to_json if __collector_stored else '' }}"
-    when: "{{ __collector_stored }}"
+    content: "{{ {'user': __collector_login.user, 'password': __collector_login.password} | to_json if __collector_uses_elasticsearch else '' }}"
+    when: "{{ __collector_uses_elasticsearch }}"
   # Read for each connection. A bind mount of the single file /etc/holdfast/ca.crt would keep the old roots after a CA rotation.
   /etc/holdfast/collector/ca.crt: {effect: none, content: "{{ lookup('holdfast.platform.trusted_roots') }}"}
   /etc/systemd/system/holdfast-collector.service: {unit: "{{ __collector_unit }}", effect: restart}
@@ -34,8 +34,8 @@ __collector_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs
 
 # The log sources of this host's services.
 __collector_sources: "{{ lookup('holdfast.platform.logs') }}"
-__collector_read: "{{ __collector_sources.files | combine(__collector_sources.audit, collector_files) }}"
-__collector_patterns: "{{ __collector_read | list + __collector_sources.containers }}"
+__collector_log_files: "{{ __collector_sources.files | combine(__collector_sources.audit, collector_files) }}"
+__collector_patterns: "{{ __collector_log_files | list + __collector_sources.containers }}"
 # The directory above the first wildcard of each pattern. The unit mounts /var/log anyway.
 __collector_mounts: >-
   {{ __collector_patterns | map('regex_replace', '[*?[{].*$', 'x') | map('dirname') | reject('match', '/var/log(/|$)') | unique | sort }}
@@ -46,22 +46,22 @@ __collector_invalid: "{{ __collector_patterns | reject('match', '/') + __collect
 __collector_configuration:
   extensions:
     # Without fsync, a power failure could lose queued records.
-    file_storage: {directory: "{{ __collector_store }}", fsync: true, compaction: {on_start: true, directory: "{{ __collector_store }}"}}
+    file_storage: {directory: "{{ __collector_data_directory }}", fsync: true, compaction: {on_start: true, directory: "{{ __collector_data_directory }}"}}
   receivers: >-
-    {{ {'journald': __collector_journal} | combine(__collector_file_receivers, {'otlp': __collector_otlp} if __collector_heard else {}) }}
-  processors: "{{ {'memory_limiter': __collector_limit} | combine({'tail_sampling': __collector_sampling} if __collector_traced else {}) }}"
+    {{ {'journald': __collector_journal} | combine(__collector_file_receivers, {'otlp': __collector_otlp} if __collector_otlp_enabled else {}) }}
+  processors: "{{ {'memory_limiter': __collector_limit} | combine({'tail_sampling': __collector_sampling} if __collector_traces_enabled else {}) }}"
   exporters: >-
-    {{ ({'elasticsearch': __collector_delivery | combine(__collector_elasticsearch)} if __collector_stored else {})
+    {{ ({'elasticsearch': __collector_delivery | combine(__collector_elasticsearch)} if __collector_uses_elasticsearch else {})
     | combine({'loki': __collector_delivery | combine(__collector_to_loki)} if __collector_loki else {},
-    {'prometheus': __collector_figures} if __collector_counted else {}) }}
+    {'prometheus': __collector_prometheus} if __collector_metrics_enabled else {}) }}
   service:
     extensions: [file_storage]
-    telemetry: {metrics: {file: "{{ __collector_store }}/metrics/collector.prom"}}
+    telemetry: {metrics: {file: "{{ __collector_data_directory }}/metrics/collector.prom"}}
     pipelines: >-
-      {{ {'logs': __collector_logs} | combine({'traces': __collector_traces} if __collector_traced else {},
-      {'metrics': __collector_metrics} if __collector_counted else {}) }}
+      {{ {'logs': __collector_logs} | combine({'traces': __collector_traces} if __collector_traces_enabled else {},
+      {'metrics': __collector_metrics} if __collector_metrics_enabled else {}) }}
 __collector_logs:
-  receivers: "{{ ['journald'] + __collector_file_receivers | list + (['otlp'] if __collector_heard else []) }}"
+  receivers: "{{ ['journald'] + __collector_file_receivers | list + (['otlp'] if __collector_otlp_enabled else []) }}"
   processors: [memory_limiter]
   exporters: ["{{ 'loki' if __collector_loki else 'elasticsearch' }}"]
 __collector_delivery:
@@ -82,7 +82,7 @@ __collector_to_loki:
 __collector_traces: {receivers: [otlp], processors: [memory_limiter, tail_sampling], exporters: [elasticsearch]}
 __collector_metrics: {receivers: [otlp], processors: [memory_limiter], exporters: [prometheus]}
 # The endpoint from which Prometheus scrapes application metrics. The TLS files are reloaded.
-__collector_figures:
+__collector_prometheus:
   endpoint: "{{ __collector_self.address }}:{{ lookup('holdfast.platform.port', 'collector', 'metrics') }}"
   tls:
     cert_file: "{{ __collector_pki }}/collector.crt"
@@ -104,7 +104,7 @@ __collector_sampling:
     - {name: slow, type: latency, latency: {threshold_ms: "{{ collector_slow | holdfast.platform.typed('collector_slow') }}"}}
     - {name: others, type: probabilistic, probabilistic: {sampling_percentage: "{{ collector_share | float }}"}}
 __collector_journal: {storage: file_storage, start_at: beginning, priority: debug, services: "{{ __collector_sources.units }}"}
-__collector_each_file:
+__collector_file_defaults:
   storage: file_storage
   start_at: beginning
   poll_interval: 1s
@@ -115,12 +115,12 @@ __collector_each_file:
   operators: [{type: move, from: 'attributes["log.file.record_offset"]', to: attributes._offset}]
 __collector_file_receivers: >-
   {%- set found = {} -%}
-  {%- for path, service in __collector_read.items() -%}
+  {%- for path, service in __collector_log_files.items() -%}
   {%- set own = {'include': [path], 'attributes': {'service': service} | combine({'tier': 'audit'} if path in __collector_sources.audit else {})} -%}
-  {%- set _ = found.update({path | regex_replace('^/', 'file_log/'): own | combine(__collector_each_file)}) -%}
+  {%- set _ = found.update({path | regex_replace('^/', 'file_log/'): own | combine(__collector_file_defaults)}) -%}
   {%- endfor -%}
   {%- if __collector_sources.containers -%}
-  {%- set _ = found.update({'file_log/containers': __collector_each_file | combine(__collector_containers)}) -%}
+  {%- set _ = found.update({'file_log/containers': __collector_file_defaults | combine(__collector_containers)}) -%}
   {%- endif -%}
   {{ found }}
 # Container output in the runtime's log format. The service is the container name, with the pod and namespace as attributes.
@@ -137,7 +137,7 @@ __collector_containers:
       parse_from: 'attributes["log.file.path"]'
       regex: '/(?P<namespace>[^/_]+)_(?P<pod>[^/_]+)_[^/]+/(?P<service>[^/]+)/[^/]+$'
     - {type: remove, field: 'attributes["log.file.path"]'}
-    - "{{ __collector_each_file.operators | first }}"
+    - "{{ __collector_file_defaults.operators | first }}"
 
 # The delivery check of `verify`. A host of the log backend runs the search, because other hosts must not get the password for reading logs.
 __collector_timeout: "{{ collector_verify_timeout | holdfast.platform.typed('collector_verify_timeout') }}"

@@ -47,7 +47,7 @@
   register: __consul_cluster
 
 - name: Bootstrap the cluster
-  ansible.builtin.include_tasks: main/form.yml
+  ansible.builtin.include_tasks: main/bootstrap.yml
   when: not __consul_cluster.formed and not ansible_check_mode
 
 # The timer does not fire until the next full hour.

@@ -21,14 +21,14 @@
   module_defaults:
     holdfast.platform.consul_member: "{{ __consul_access }}"
   run_once: true
-  register: __consul_left
+  register: __consul_removal
 
 - name: Check that the server name is known
   ansible.builtin.assert:
-    that: __consul_left.changed or consul_remove_member in __consul_names
+    that: __consul_removal.changed or consul_remove_member in __consul_names
     fail_msg: >-
       consul_remove_member is {{ consul_remove_member }}, which is in neither the inventory nor the cluster; nothing was changed. Known servers:
-      {{ __consul_names | union(__consul_left.servers) | sort | join(', ') }}
+      {{ __consul_names | union(__consul_removal.servers) | sort | join(', ') }}
     quiet: true
   run_once: true
 
@@ -42,6 +42,6 @@
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ consul_remove_member }}"
-      leader: "{{ __consul_left.leader }}"
-      members: "{{ __consul_left.servers | join(', ') }}"
+      leader: "{{ __consul_removal.leader }}"
+      members: "{{ __consul_removal.servers | join(', ') }}"
   run_once: true

@@ -8,18 +8,18 @@
     copy: "{{ consul_restore_time }}"
   run_once: true
   any_errors_fatal: true
-  register: __consul_chosen
+  register: __consul_selected_backup
 
 - name: Record the start time
   ansible.builtin.set_fact:
-    __consul_begin: "{{ now(utc=true).timestamp() }}"
-    __consul_token: "{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
+    __consul_start_time: "{{ now(utc=true).timestamp() }}"
+    __consul_restore_id: "{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
 - name: Restore the cluster
   module_defaults:
     holdfast.platform.consul_restore: >-
-      {{ __consul_access | combine({'settings': __consul_backup ~ '/settings.json', 'copy': __consul_chosen.chosen, 'token': __consul_token}) }}
+      {{ __consul_access | combine({'settings': __consul_backup ~ '/settings.json', 'copy': __consul_selected_backup.chosen, 'token': __consul_restore_id}) }}
     holdfast.platform.consul_member: "{{ __consul_access }}"
     holdfast.platform.consul_state: "{{ __consul_state }}"
   any_errors_fatal: true
@@ -61,10 +61,10 @@
 - name: Record the result of the restore
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      copy: "{{ __consul_chosen.chosen.id[:8] }}"
-      repository: "{{ __consul_chosen.chosen.repository }}"
-      rpo_seconds: "{{ (__consul_outage | float - __consul_chosen.chosen.time) | round(1) }}"
-      seconds: "{{ (now(utc=true).timestamp() - __consul_begin | float) | round(1) }}"
+      copy: "{{ __consul_selected_backup.chosen.id[:8] }}"
+      repository: "{{ __consul_selected_backup.chosen.repository }}"
+      rpo_seconds: "{{ (__consul_outage | float - __consul_selected_backup.chosen.time) | round(1) }}"
+      seconds: "{{ (now(utc=true).timestamp() - __consul_start_time | float) | round(1) }}"
       outage_seconds: "{{ (now(utc=true).timestamp() - __consul_outage | float) | round(1) }}"
       index: "{{ __consul_prepared.figures.index }}"
       bytes: "{{ __consul_prepared.figures.bytes }}"

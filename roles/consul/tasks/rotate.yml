@@ -10,7 +10,7 @@
 
 - name: Apply changes to the site CA and the backup store keys
   ansible.builtin.include_tasks: main.yml
-  when: __consul_follows
+  when: __consul_rotation_changes_files
 
 - name: Reconcile the tokens and gossip keys with the current and new secrets
   holdfast.platform.consul_state:

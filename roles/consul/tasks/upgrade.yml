@@ -34,25 +34,25 @@
     # An older version cannot read the data of a newer one, so a backup is the only way to roll back.
     - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
-      when: [__consul_backups, __consul_stale | length > 0]
+      when: [__consul_backups, __consul_outdated | length > 0]
 
     - name: Activate the new binary
       holdfast.platform.artifact:
-      register: __consul_program
+      register: __consul_binary
 
     # The guard makes the leader wait until the followers have restarted.
     - name: Restart the servers
       holdfast.platform.member:
         service: consul
         units: ["{{ __consul_unit }}"]
-        effects: "{{ {__consul_unit: 'restart'} if __consul_program.programs or inventory_hostname in __consul_stale else {} }}"
+        effects: "{{ {__consul_unit: 'restart'} if __consul_binary.programs or inventory_hostname in __consul_outdated else {} }}"
         guard: "{{ __consul_guard }}"
-      register: __consul_renewed
+      register: __consul_restarted
 
 - name: Record the result of the upgrade
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      members: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_renewed') | selectattr('changed') | length }}"
+      members: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_restarted') | selectattr('changed') | length }}"
       version: "{{ __consul_version }}"
   run_once: true
 

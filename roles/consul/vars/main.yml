@@ -11,7 +11,7 @@ __consul_data: /var/lib/consul
 __consul_first_start: /var/lib/holdfast/consul/first-start.env
 __consul_pki: /etc/holdfast/pki/consul
 __consul_backup: /etc/holdfast/backup/consul
-__consul_programs: /usr/local/lib/holdfast/consul
+__consul_scripts: /usr/local/lib/holdfast/consul
 __consul_sources: "{{ role_path }}/../../plugins/module_utils"
 __consul_interpreter: "#!/usr/bin/python3\n"
 
@@ -46,15 +46,15 @@ __consul_certificates:
 
 # The agent configuration: defaults, then the site's settings, then the reserved settings.
 __consul_configuration: >-
-  {{ __consul_free | combine(consul_settings | holdfast.platform.unreserved('consul_settings', __consul_fixed), recursive=true)
-     | combine(__consul_fixed) }}
-__consul_free:
+  {{ __consul_default_settings | combine(consul_settings | holdfast.platform.unreserved('consul_settings', __consul_reserved_settings), recursive=true)
+     | combine(__consul_reserved_settings) }}
+__consul_default_settings:
   log_level: WARN
   disable_update_check: true
   performance: {raft_multiplier: "{{ consul_raft_multiplier | holdfast.platform.typed('consul_raft_multiplier') }}"}
   # Omit the host name from metric names. Metrics that are not updated within the retention time expire.
   telemetry: {disable_hostname: true, prometheus_retention_time: 1h}
-__consul_fixed:
+__consul_reserved_settings:
   server: true
   datacenter: "{{ consul_datacenter }}"
   node_name: "{{ inventory_hostname }}"
@@ -163,7 +163,7 @@ __consul_guard:
 
 # The target version of an upgrade, and the servers that run another version.
 __consul_version: "{{ lookup('holdfast.platform.artifact', 'consul') }}"
-__consul_stale: "{{ __consul_health.versions | dict2items | rejectattr('value', 'equalto', __consul_version) | map(attribute='key') }}"
+__consul_outdated: "{{ __consul_health.versions | dict2items | rejectattr('value', 'equalto', __consul_version) | map(attribute='key') }}"
 
 # The backup job definition.
 __consul_backup_declared:
@@ -171,7 +171,7 @@ __consul_backup_declared:
   title: Consul
   cluster: "{{ consul_datacenter }}-{{ consul_group }}"
   after: "{{ __consul_unit }}"
-  produce: ["{{ __consul_programs }}/snapshot"]
+  produce: ["{{ __consul_scripts }}/snapshot"]
   environment:
     CONSUL_HTTP_ADDR: "https://127.0.0.1:{{ consul_https_port }}"
     CONSUL_CACERT: "{{ __consul_pki }}/ca.crt"
@@ -184,7 +184,7 @@ __consul_backup_declared:
   keep: "{{ consul_backup_keep | holdfast.platform.typed('consul_backup_keep') }}"
 
 # Whether this phase changes files: certificates and trusted CAs (for a CA rotation or a due renewal), or the backup store keys.
-__consul_follows: >-
+__consul_rotation_changes_files: >-
   {{ (consul_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', consul_rotation_phase)
             + lookup('holdfast.platform.backup_rotation', consul_rotation_phase, 'consul').secrets) | length > 0)

@@ -28,14 +28,14 @@
     ca: /etc/holdfast/ca.crt
     tokens: "{{ [consul_agent_management_tokens] | flatten }}"
   when: [inventory_hostname == __consul_agent_reachable | first, consul_agent_remove_member not in __consul_agent_urls]
-  register: __consul_agent_left
+  register: __consul_agent_removal
 
 - name: Check that the agent name is known
   ansible.builtin.assert:
-    that: __consul_agent_left.changed or consul_agent_remove_member in groups['all'] + __consul_agent_left.servers
+    that: __consul_agent_removal.changed or consul_agent_remove_member in groups['all'] + __consul_agent_removal.servers
     fail_msg: consul_agent_remove_member is {{ consul_agent_remove_member }}, which is in neither the inventory nor Consul; nothing was changed
     quiet: true
-  when: __consul_agent_left is not skipped
+  when: __consul_agent_removal is not skipped
 
 - name: Record the removal
   ansible.builtin.set_fact:

@@ -16,23 +16,23 @@
     url: "{{ consul_agent_mirror_url }}"
     directory: "{{ mirror_directory | default(omit) }}"
     lock: "{{ mirror_lock | default(omit) }}"
-  register: __consul_agent_program
+  register: __consul_agent_binary
 
 # An interrupted upgrade may have installed the binary but left the old process running.
 - name: Restart the agents that run another version
   holdfast.platform.member:
     service: consul_agent
     units: [consul.service]
-    effects: "{{ {'consul.service': 'restart'} if __consul_agent_program.programs or __consul_agent_stale else {} }}"
+    effects: "{{ {'consul.service': 'restart'} if __consul_agent_binary.programs or __consul_agent_outdated else {} }}"
     ready: "{{ __consul_agent_ready }}"
   vars:
-    __consul_agent_stale: "{{ __consul_agent_cluster.running.get(inventory_hostname) != __consul_agent_version }}"
+    __consul_agent_outdated: "{{ __consul_agent_cluster.running.get(inventory_hostname) != __consul_agent_version }}"
   throttle: 1
-  register: __consul_agent_renewed
+  register: __consul_agent_restarted
 
 - name: Record the result of the upgrade
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_agent_renewed') | selectattr('changed') | length }}"
+      hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_agent_restarted') | selectattr('changed') | length }}"
       version: "{{ __consul_agent_version }}"
   run_once: true

@@ -21,13 +21,13 @@ __consul_agent_default_token: >-
      else consul_agent_reader_token }}
 
 __consul_agent_configuration: >-
-  {{ __consul_agent_free
-     | combine(consul_agent_settings | holdfast.platform.unreserved('consul_agent_settings', __consul_agent_fixed), recursive=true)
-     | combine(__consul_agent_fixed) }}
-__consul_agent_free:
+  {{ __consul_agent_default_settings
+     | combine(consul_agent_settings | holdfast.platform.unreserved('consul_agent_settings', __consul_agent_reserved_settings), recursive=true)
+     | combine(__consul_agent_reserved_settings) }}
+__consul_agent_default_settings:
   log_level: WARN
   disable_update_check: true
-__consul_agent_fixed:
+__consul_agent_reserved_settings:
   server: false
   datacenter: "{{ consul_agent_datacenter }}"
   node_name: "{{ inventory_hostname }}"

@@ -44,11 +44,11 @@
   register: __elasticsearch_cluster
 
 - name: Bootstrap the cluster
-  ansible.builtin.include_tasks: main/form.yml
+  ansible.builtin.include_tasks: main/bootstrap.yml
   when: not __elasticsearch_cluster.formed and not ansible_check_mode
 
 - name: Take the initial snapshot
-  ansible.builtin.include_tasks: main/first_copy.yml
+  ansible.builtin.include_tasks: main/initial_snapshot.yml
   when:
     - __elasticsearch_backups and not __elasticsearch_restoring | default(false) and not ansible_check_mode
     - not __elasticsearch_cluster.formed or __elasticsearch_cluster.steps | select('match', 'add snapshot repository') | length > 0

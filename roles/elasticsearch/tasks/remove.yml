@@ -29,11 +29,11 @@
       holdfast.platform.elasticsearch_member:
         state: absent
       run_once: true
-      register: __elasticsearch_left
+      register: __elasticsearch_removal
 
 - name: Record the removal in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ elasticsearch_remove_member }}"
-      members: "{{ __elasticsearch_left.members | join(', ') }}"
+      members: "{{ __elasticsearch_removal.members | join(', ') }}"
   run_once: true

@@ -2,7 +2,7 @@
 # Restores onto running or empty members. Existing indices are left unchanged.
 - name: Record the start time
   ansible.builtin.set_fact:
-    __elasticsearch_begin: "{{ now(utc=true).timestamp() }}"
+    __elasticsearch_start_time: "{{ now(utc=true).timestamp() }}"
   run_once: true
 
 - name: Ensure that a cluster is running
@@ -60,7 +60,7 @@
   holdfast.platform.elasticsearch_copies:
     state: made
   module_defaults:
-    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_copies }}"
+    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_snapshot_args }}"
   when: __elasticsearch_backups and __elasticsearch_restored.recovered and not ansible_check_mode
   run_once: true
 
@@ -70,8 +70,8 @@
       copy: "{{ __elasticsearch_restored.chosen.id }}"
       repository: "{{ __elasticsearch_restored.chosen.repository }}"
       cluster: "{{ __elasticsearch_restored.cluster }}"
-      rpo_seconds: "{{ (__elasticsearch_begin | float - __elasticsearch_restored.chosen.time) | round(1) }}"
-      seconds: "{{ (now(utc=true).timestamp() - __elasticsearch_begin | float) | round(1) }}"
+      rpo_seconds: "{{ (__elasticsearch_start_time | float - __elasticsearch_restored.chosen.time) | round(1) }}"
+      seconds: "{{ (now(utc=true).timestamp() - __elasticsearch_start_time | float) | round(1) }}"
       came_back: "{{ __elasticsearch_restored.names | length }}"
       documents: "{{ __elasticsearch_restored.documents }}"
       global_state: "{{ __elasticsearch_restored.global_state }}"

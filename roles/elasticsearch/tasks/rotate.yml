@@ -10,7 +10,7 @@
 # Members reload certificates and trusted CAs when the files change.
 - name: Update the certificates and trusted CAs
   ansible.builtin.include_tasks: main.yml
-  when: __elasticsearch_follows
+  when: __elasticsearch_renew_certificates
 
 - name: Write the current credentials to the configuration files
   ansible.builtin.import_tasks: main/configure.yml
@@ -46,15 +46,15 @@
 
 - name: Wait for old client connections to close
   holdfast.platform.elasticsearch_clients:
-    hosts: "{{ __elasticsearch_leaving.hosts }}"
-    since: "{{ __elasticsearch_leaving.since }}"
+    hosts: "{{ __elasticsearch_draining.hosts }}"
+    since: "{{ __elasticsearch_draining.since }}"
     timeout: "{{ elasticsearch_rotation_drain | holdfast.platform.typed('elasticsearch_rotation_drain') }}"
   module_defaults:
     holdfast.platform.elasticsearch_clients: "{{ __elasticsearch_access }}"
-  when: __elasticsearch_leaving.hosts | length > 0
+  when: __elasticsearch_draining.hosts | length > 0
   run_once: true
   vars:
-    __elasticsearch_leaving: "{{ lookup('holdfast.platform.elasticsearch_users', elasticsearch_users, drained=true) }}"
+    __elasticsearch_draining: "{{ lookup('holdfast.platform.elasticsearch_users', elasticsearch_users, drained=true) }}"
 
 - name: Check that the old internal passwords are rejected
   holdfast.platform.credentials:

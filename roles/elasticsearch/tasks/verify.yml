@@ -12,6 +12,6 @@
       holdfast.platform.elasticsearch_copies:
         state: verified
       module_defaults:
-        holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_copies }}"
+        holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_snapshot_args }}"
       when: __elasticsearch_backups
       run_once: true

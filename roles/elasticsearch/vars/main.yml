@@ -49,23 +49,23 @@ __elasticsearch_own_files:
 
 # Writable snapshot repositories, and the shared directories.
 __elasticsearch_repositories: "{{ elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories') }}"
-__elasticsearch_fixed: >-
+__elasticsearch_readonly_repositories: >-
   {{ (__elasticsearch_repositories | dict2items | selectattr('value.type', 'equalto', 'url') | map(attribute='key'))
   + (__elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
      | selectattr('value.settings.readonly', 'in', [true, 'true']) | map(attribute='key')) }}
-__elasticsearch_copied: "{{ __elasticsearch_repositories | reject('in', __elasticsearch_fixed) | sort }}"
-__elasticsearch_backups: "{{ __elasticsearch_copied | length > 0 }}"
+__elasticsearch_backup_repositories: "{{ __elasticsearch_repositories | reject('in', __elasticsearch_readonly_repositories) | sort }}"
+__elasticsearch_backups: "{{ __elasticsearch_backup_repositories | length > 0 }}"
 __elasticsearch_shared: >-
   {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
 
 # The keystore sync and the backup timer run the collection's own module_utils, so hosts run the tested code.
-__elasticsearch_programs: /usr/local/lib/holdfast/elasticsearch
+__elasticsearch_libdir: /usr/local/lib/holdfast/elasticsearch
 __elasticsearch_run: >-
-  /usr/bin/env PYTHONPATH={{ __elasticsearch_programs }} python3 -B -m ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch
+  /usr/bin/env PYTHONPATH={{ __elasticsearch_libdir }} python3 -B -m ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch
 __elasticsearch_modules: >-
   {{ (['_elasticsearch/keystore', '_host/run']
-      + (['_cluster/members', '_cluster/rest', '_copies/restic', '_elasticsearch/client', '_elasticsearch/snapshots'] if __elasticsearch_backups else []))
-  | map('regex_replace', '^', __elasticsearch_programs ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
+      + (['_cluster/members', '_cluster/rest', '_backup/restic', '_elasticsearch/client', '_elasticsearch/snapshots'] if __elasticsearch_backups else []))
+  | map('regex_replace', '^', __elasticsearch_libdir ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
   | map('regex_replace', '$', '.py') }}
 __elasticsearch_backup_files: >-
   {{ {'/etc/holdfast/elasticsearch/copies.json': {'mode': '0600', 'effect': 'none'}}
@@ -84,17 +84,17 @@ __elasticsearch_zones: "{{ elasticsearch_members | map(attribute='zone') | uniqu
 
 # Master-eligible members. A host that does not set elasticsearch_node_roles has the default roles, which include master.
 __elasticsearch_own_roles: "{{ lookup('holdfast.platform.of_hosts', *__elasticsearch_names, variable='elasticsearch_node_roles') }}"
-__elasticsearch_followers: "{{ __elasticsearch_own_roles | dict2items | rejectattr('value', 'contains', 'master') | map(attribute='key') }}"
-__elasticsearch_founders: "{{ __elasticsearch_names | difference(__elasticsearch_followers) }}"
+__elasticsearch_non_masters: "{{ __elasticsearch_own_roles | dict2items | rejectattr('value', 'contains', 'master') | map(attribute='key') }}"
+__elasticsearch_masters: "{{ __elasticsearch_names | difference(__elasticsearch_non_masters) }}"
 
 # Default settings, the inventory's overrides, and reserved settings that cannot be overridden.
 __elasticsearch_settings: >-
-  {{ __elasticsearch_usual | combine(
+  {{ __elasticsearch_defaults | combine(
     {'path.repo': __elasticsearch_shared} if __elasticsearch_shared else {},
     elasticsearch_settings | holdfast.platform.unreserved('elasticsearch_settings', __elasticsearch_reserved), __elasticsearch_reserved) }}
 # Detect a partitioned node within seconds instead of the default 33: first the followers detect the lost master, then the new master detects the old
 # one. A node that loses a master that the others still reach keeps following it.
-__elasticsearch_usual:
+__elasticsearch_defaults:
   cluster.fault_detection.leader_check.timeout: 2s
   cluster.fault_detection.leader_check.retry_count: 2
   cluster.fault_detection.follower_check.timeout: 3s
@@ -132,7 +132,7 @@ __elasticsearch_own_credentials:
   - {secret: elasticsearch/metrics, user: holdfast-metrics, own: true}
 
 # Whether certificates and trusted CAs change in this phase, because the site's CA is rotating or certificates are due.
-__elasticsearch_follows: >-
+__elasticsearch_renew_certificates: >-
   {{ (elasticsearch_rotation_phase in ['added', 'switched', 'retired']
       and lookup('holdfast.platform.rotating', 'pki', elasticsearch_rotation_phase) | length > 0)
   or (elasticsearch_rotation_phase == 'added' and elasticsearch_rotation_due | bool) }}
@@ -173,8 +173,8 @@ __elasticsearch_objects:
 __elasticsearch_state: >-
   {{ __elasticsearch_access | combine(__elasticsearch_objects, {'users': lookup('holdfast.platform.elasticsearch_users', elasticsearch_users)}) }}
 
-__elasticsearch_copies: >-
-  {{ __elasticsearch_access | combine({'repositories': __elasticsearch_copied, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}
+__elasticsearch_snapshot_args: >-
+  {{ __elasticsearch_access | combine({'repositories': __elasticsearch_backup_repositories, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}
 
 # A member responds even before it has a master. A later task checks whether a cluster exists.
 __elasticsearch_ready:

@@ -31,7 +31,7 @@
       register: __etcd_member
 
     - name: Bootstrap or join the cluster
-      ansible.builtin.include_tasks: main/form.yml
+      ansible.builtin.include_tasks: main/bootstrap.yml
       when: __etcd_member.standing != 'member'
 
     - name: Start or restart the member

@@ -17,14 +17,14 @@
   vars:
     __etcd_leaving: "{{ etcd_members | selectattr('name', 'equalto', etcd_remove_member) | list }}"
   run_once: true
-  register: __etcd_left
+  register: __etcd_removal
 
 - name: Check that the member name is known
   ansible.builtin.assert:
-    that: __etcd_left.changed or etcd_remove_member in etcd_members | map(attribute='name')
+    that: __etcd_removal.changed or etcd_remove_member in etcd_members | map(attribute='name')
     fail_msg: >-
       etcd_remove_member is {{ etcd_remove_member }}, which is in neither the inventory nor the cluster; nothing was changed. Known members:
-      {{ etcd_members | map(attribute='name') | union(__etcd_left.members) | sort | join(', ') }}
+      {{ etcd_members | map(attribute='name') | union(__etcd_removal.members) | sort | join(', ') }}
     quiet: true
   run_once: true
 
@@ -46,6 +46,6 @@
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ etcd_remove_member }}"
-      leader: "{{ __etcd_left.leader }}"
-      members: "{{ __etcd_left.members | join(', ') }}"
+      leader: "{{ __etcd_removal.leader }}"
+      members: "{{ __etcd_removal.members | join(', ') }}"
   run_once: true

@@ -20,11 +20,11 @@
     copy: "{{ etcd_restore_time }}"
   run_once: true
   any_errors_fatal: true
-  register: __etcd_chosen
+  register: __etcd_selected_backup
 
 - name: Record the start time and generate the cluster token
   ansible.builtin.set_fact:
-    __etcd_begin: "{{ now(utc=true).timestamp() }}"
+    __etcd_start_time: "{{ now(utc=true).timestamp() }}"
     __etcd_token: "{{ etcd_cluster_name }}-{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
@@ -32,16 +32,16 @@
   module_defaults:
     holdfast.platform.etcd_restore: >-
       {{ __etcd_access | combine({
-           'endpoints': [__etcd_here],
+           'endpoints': [__etcd_local_url],
            'settings': __etcd_backup ~ '/settings.json',
-           'copy': __etcd_chosen.chosen,
+           'copy': __etcd_selected_backup.chosen,
            'name': inventory_hostname,
            'members': dict(etcd_members | map(attribute='name') | zip(etcd_members | holdfast.platform.endpoints(etcd_peer_port))),
            'token': __etcd_token,
            'forget': etcd_restore_forget | holdfast.platform.listed,
            'data_dir': __etcd_data,
            'unit': __etcd_unit}) }}
-    group/holdfast.platform.etcd: "{{ __etcd_access | combine({'endpoints': [__etcd_here]}) }}"
+    group/holdfast.platform.etcd: "{{ __etcd_access | combine({'endpoints': [__etcd_local_url]}) }}"
   any_errors_fatal: true
   block:
     - name: Download and verify the backup, and prepare the restored data
@@ -77,10 +77,10 @@
 - name: Record the restore statistics
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      copy: "{{ __etcd_chosen.chosen.id[:8] }}"
-      repository: "{{ __etcd_chosen.chosen.repository }}"
-      rpo_seconds: "{{ (__etcd_outage | float - __etcd_chosen.chosen.time) | round(1) }}"
-      seconds: "{{ (now(utc=true).timestamp() - __etcd_begin | float) | round(1) }}"
+      copy: "{{ __etcd_selected_backup.chosen.id[:8] }}"
+      repository: "{{ __etcd_selected_backup.chosen.repository }}"
+      rpo_seconds: "{{ (__etcd_outage | float - __etcd_selected_backup.chosen.time) | round(1) }}"
+      seconds: "{{ (now(utc=true).timestamp() - __etcd_start_time | float) | round(1) }}"
       outage_seconds: "{{ (now(utc=true).timestamp() - __etcd_outage | float) | round(1) }}"
       revision: "{{ __etcd_prepared.figures.revision }}"
       bytes: "{{ __etcd_prepared.figures.bytes }}"

@@ -48,7 +48,7 @@
 # A member has only one token key, so a new key needs a rolling restart. A client whose token was signed with a different key logs in again.
 - name: Apply changes to the site CA, the backup store keys and the token key
   ansible.builtin.include_tasks: main.yml
-  when: __etcd_follows
+  when: __etcd_rotation_changes_files
 
 - name: Verify that all members have the new token key
   holdfast.platform.credentials:

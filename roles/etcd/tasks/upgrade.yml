@@ -19,19 +19,19 @@
     - name: Download the pending packages
       holdfast.platform.upgrade:
         state: fetched
-      register: __etcd_due
+      register: __etcd_pending
 
     # A newer version may write data that the older one cannot read, so a backup is the only rollback.
     - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__etcd_backups, __etcd_newer | length > 0]
       vars:
-        __etcd_newer: "{{ ansible_play_hosts | map('extract', hostvars, ['__etcd_due', 'packages']) | select('defined') | flatten }}"
+        __etcd_newer: "{{ ansible_play_hosts | map('extract', hostvars, ['__etcd_pending', 'packages']) | select('defined') | flatten }}"
 
     - name: Upgrade the followers, then the leader
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: upgraded.yml
       vars:
-        upgraded_leads: "{{ __etcd_due.leads }}"
+        upgraded_leads: "{{ __etcd_pending.leads }}"
         upgraded_members: "{{ etcd_members | map(attribute='name') }}"

@@ -11,7 +11,7 @@ __etcd_pki: /etc/holdfast/pki/etcd
 __etcd_backup: /etc/holdfast/backup/etcd
 __etcd_backup_timer: holdfast-backup-etcd.timer
 __etcd_maintenance_timer: holdfast-maintain-etcd.timer
-__etcd_programs: /usr/local/lib/holdfast/etcd
+__etcd_scripts: /usr/local/lib/holdfast/etcd
 __etcd_sources: "{{ role_path }}/../../plugins/module_utils"
 __etcd_interpreter: "#!/usr/bin/python3\n"
 
@@ -40,11 +40,11 @@ __etcd_self: "{{ etcd_members | selectattr('name', 'equalto', inventory_hostname
 __etcd_peer_url: "https://{{ __etcd_self.address }}:{{ etcd_peer_port }}"
 
 # Members that have data or are not part of this run. In check mode, a new host has no certificate to query them, and is assumed to join them.
-__etcd_elsewhere: >-
+__etcd_nonempty_or_absent: >-
   {{ etcd_members | map(attribute='name') | difference(ansible_play_hosts | map('extract', hostvars)
   | selectattr('__etcd_member.standing', 'defined') | selectattr('__etcd_member.standing', 'equalto', 'unformed')
   | map(attribute='inventory_hostname')) }}
-__etcd_joins: "{{ __etcd_member.standing != 'unformed' or (not __etcd_member.asked and __etcd_elsewhere | length > 0) }}"
+__etcd_joins: "{{ __etcd_member.standing != 'unformed' or (not __etcd_member.asked and __etcd_nonempty_or_absent | length > 0) }}"
 
 __etcd_login:
   ca: "{{ __etcd_pki }}/ca.crt"
@@ -77,11 +77,11 @@ __etcd_guard:
   lock: "{{ __etcd_access | combine({'prefix': '/holdfast/etcd/guard/'}) }}"
 
 # The member's URL for local clients, which also works while it is closed to remote ones.
-__etcd_here: "https://127.0.0.1:{{ etcd_client_port }}"
+__etcd_local_url: "https://127.0.0.1:{{ etcd_client_port }}"
 
 # etcdctl connection settings, for script environments and root-only files.
 __etcd_ctl:
-  ETCDCTL_ENDPOINTS: "{{ __etcd_here }}"
+  ETCDCTL_ENDPOINTS: "{{ __etcd_local_url }}"
   ETCDCTL_COMMAND_TIMEOUT: 120s
   ETCDCTL_DIAL_TIMEOUT: 60s            # includes the login, which takes seconds on a busy host
   ETCDCTL_CACERT: "{{ __etcd_access.ca }}"
@@ -95,7 +95,7 @@ __etcd_backup_declared:
   title: etcd
   cluster: "{{ etcd_cluster_name }}"
   after: etcd.service
-  produce: ["{{ __etcd_programs }}/snapshot"]
+  produce: ["{{ __etcd_scripts }}/snapshot"]
   environment: "{{ __etcd_ctl }}"
   repositories: "{{ etcd_backup_repositories }}"
   passphrase: "{{ etcd_backup_passphrase }}"
@@ -105,7 +105,7 @@ __etcd_backup_declared:
 
 # Whether files change in this phase: certificates and trusted roots (for a rotation of the site CA, or all that are due), backup store keys, or the
 # token key.
-__etcd_follows: >-
+__etcd_rotation_changes_files: >-
   {{ (etcd_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', etcd_rotation_phase)
             + lookup('holdfast.platform.backup_rotation', etcd_rotation_phase, 'etcd').secrets) | length > 0)

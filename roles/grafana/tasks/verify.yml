@@ -6,5 +6,5 @@
     url_password: "{{ lookup('holdfast.platform.secret', 'grafana/admin') }}"
     force_basic_auth: true
     ca_path: "{{ __grafana_pki }}/ca.crt"
-  register: __grafana_found
-  failed_when: __grafana_found.status != 200 or __grafana_found.json | length < grafana_dashboards | length
+  register: __grafana_search
+  failed_when: __grafana_search.status != 200 or __grafana_search.json | length < grafana_dashboards | length

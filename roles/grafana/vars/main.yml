@@ -6,11 +6,11 @@ __grafana_self: "{{ __grafana_members | selectattr('name', 'equalto', inventory_
 __grafana_url: "{{ [__grafana_self] | holdfast.platform.endpoints(grafana_port) | first }}"
 
 __grafana_files: >-
-  {{ __grafana_settled | combine(grafana_dashboards | holdfast.platform.grafana_dashboards('/etc/holdfast/grafana/dashboards'), __grafana_imported) }}
+  {{ __grafana_static_files | combine(grafana_dashboards | holdfast.platform.grafana_dashboards('/etc/holdfast/grafana/dashboards'), __grafana_imported) }}
 __grafana_imported: >-
   {{ query('holdfast.platform.documents', grafana_dashboard_files | holdfast.platform.listed, variable='grafana_dashboard_files')
   | holdfast.platform.grafana_dashboard_files('/etc/holdfast/grafana/imported', 'prometheus-' ~ grafana_prometheus[0].name | default('')) }}
-__grafana_settled:
+__grafana_static_files:
   /etc/systemd/system/grafana-server.service.d/*: {effect: none}      # takes effect at the next start
   /etc/grafana/grafana.ini: {group: grafana, mode: "0640"}
   /etc/grafana/provisioning/datasources/holdfast.yml: {group: grafana, mode: "0640"}
@@ -18,7 +18,7 @@ __grafana_settled:
   /etc/holdfast/grafana/key: {group: grafana, mode: "0640", content: "{{ lookup('holdfast.platform.secret', 'grafana/key') }}"}
   /etc/holdfast/grafana/queries.yml: {unit: null, effect: none}       # used only by promtool
 
-__grafana_own:
+__grafana_default_settings:
   paths: {data: /var/lib/grafana, logs: /var/log/grafana, plugins: /var/lib/grafana/plugins, provisioning: /etc/grafana/provisioning}
   server:
     protocol: https

@@ -10,7 +10,7 @@
     url: "{{ jaeger_mirror_url }}"
     directory: "{{ mirror_directory | default(omit) }}"
     lock: "{{ mirror_lock | default(omit) }}"
-  register: __jaeger_program
+  register: __jaeger_binary
 
 - name: Issue the certificates
   holdfast.platform.certificate:
@@ -36,7 +36,7 @@
   holdfast.platform.member: &member
     service: jaeger
     units: ["{{ __jaeger_unit }}"]
-    effects: "{{ __jaeger_bundle.effects | combine({__jaeger_unit: 'restart'} if __jaeger_program.programs | default([]) else {}) }}"
+    effects: "{{ __jaeger_bundle.effects | combine({__jaeger_unit: 'restart'} if __jaeger_binary.programs | default([]) else {}) }}"
     bundles: [jaeger]
     ready: "{{ __jaeger_ready }}"
     guard: "{{ __jaeger_guard }}"

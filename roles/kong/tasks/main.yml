@@ -1,14 +1,14 @@
 ---
 - name: Check that hybrid mode has a control plane
   ansible.builtin.assert:
-    that: __kong_leaders | length > 0
+    that: __kong_control_planes | length > 0
     fail_msg: kong_hybrid is true, but no Kong host has a database; add the kong_database service to some of the Kong hosts
     quiet: true
   when: kong_hybrid | bool
 
 - name: Install the packages
   holdfast.platform.packages:
-    names: "{{ ['kong', 'logrotate'] + (['haproxy'] if __kong_led else []) }}"
+    names: "{{ ['kong', 'logrotate'] + (['haproxy'] if __kong_is_data_plane else []) }}"
 
 - name: Issue the certificates
   holdfast.platform.certificate:
@@ -35,12 +35,12 @@
     declared: "{{ __kong_declared }}"
   any_errors_fatal: true
   register: __kong_schema
-  when: __kong_first
+  when: __kong_is_writer
 
 - name: Start, reload or restart Kong
   holdfast.platform.member:
     service: kong
-    units: "{{ ([__kong_way] if __kong_led else []) + [__kong_unit] }}"
+    units: "{{ ([__kong_proxy_unit] if __kong_is_data_plane else []) + [__kong_unit] }}"
     effects: "{{ __kong_bundle.effects }}"
     bundles: [kong]
     ready: {url: "{{ __kong_ready }}", ca: "{{ __kong_pki }}/ca.crt"}
@@ -49,7 +49,7 @@
 
 - name: Finish pending database migrations
   ansible.builtin.include_tasks: main/finish.yml
-  when: __kong_stored and hostvars[__kong_teller].__kong_schema.pending
+  when: __kong_has_database and hostvars[__kong_writer].__kong_schema.pending
 
 # Kong also reads the file at start and reload. With a database, one member updates all. Data planes wait for the update from a control plane.
 - name: Load the declarative configuration
@@ -57,4 +57,4 @@
     changes: "{{ __kong_declared in __kong_bundle.paths | map(attribute='path') }}"
   module_defaults:
     holdfast.platform.kong_config: "{{ __kong_admin }}"
-  when: __kong_first or not __kong_stored
+  when: __kong_is_writer or not __kong_has_database

@@ -3,7 +3,7 @@
 # The migrations of the previous version must be finished before those of a newer version can run.
 - name: Finish pending migrations from the previous upgrade
   ansible.builtin.include_tasks: main/finish.yml
-  when: __kong_stored
+  when: __kong_has_database
 
 - name: Upgrade one member at a time
   module_defaults:
@@ -19,13 +19,13 @@
       any_errors_fatal: true # otherwise the members whose download succeeded would continue
 
     - name: Upgrade each member in turn
-      ansible.builtin.include_tasks: upgrade/turn.yml
+      ansible.builtin.include_tasks: upgrade/member.yml
       # Control planes go first: they must not be older than the data planes.
-      loop: "{{ ansible_play_hosts | select('in', __kong_stores) | union(ansible_play_hosts) }}"
-      loop_control: {loop_var: __kong_turn}
-      when: inventory_hostname == __kong_turn
+      loop: "{{ ansible_play_hosts | select('in', __kong_database_hosts) | union(ansible_play_hosts) }}"
+      loop_control: {loop_var: __kong_current_member}
+      when: inventory_hostname == __kong_current_member
       vars:
-        __kong_stores: "{{ groups['kong_database'] | default([]) }}"
+        __kong_database_hosts: "{{ groups['kong_database'] | default([]) }}"
 
     - name: Report the upgrade results
       ansible.builtin.import_role:

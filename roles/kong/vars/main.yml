@@ -10,16 +10,16 @@ __kong_listen: "{{ '0.0.0.0' if __kong_has_vip else __kong_address }}"
 __kong_ready: "https://{{ __kong_address }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }}/status/ready"
 
 # Whether Kong on this host stores its configuration in the site's PostgreSQL.
-__kong_stored: "{{ 'kong_database' in group_names }}"
+__kong_has_database: "{{ 'kong_database' in group_names }}"
 
 # Kong's `role` setting, and the control planes that configure a data plane.
-__kong_role: "{{ 'traditional' if not kong_hybrid | bool else 'control_plane' if __kong_stored else 'data_plane' }}"
-__kong_led: "{{ __kong_role == 'data_plane' }}"
-__kong_leaders: "{{ lookup('holdfast.platform.hosts', 'kong') | select('in', lookup('holdfast.platform.hosts', 'kong_database')) }}"
-__kong_way: holdfast-kong-control.service # proxies to any reachable control plane
+__kong_role: "{{ 'traditional' if not kong_hybrid | bool else 'control_plane' if __kong_has_database else 'data_plane' }}"
+__kong_is_data_plane: "{{ __kong_role == 'data_plane' }}"
+__kong_control_planes: "{{ lookup('holdfast.platform.hosts', 'kong') | select('in', lookup('holdfast.platform.hosts', 'kong_database')) }}"
+__kong_proxy_unit: holdfast-kong-control.service # proxies to any reachable control plane
 # The member that writes changes to the database for all members.
-__kong_teller: "{{ ansible_play_hosts | select('in', groups['kong_database']) | first }}"
-__kong_first: "{{ __kong_stored and inventory_hostname == __kong_teller }}"
+__kong_writer: "{{ ansible_play_hosts | select('in', groups['kong_database']) | first }}"
+__kong_is_writer: "{{ __kong_has_database and inventory_hostname == __kong_writer }}"
 
 # The configuration in Kong's declarative format: `text`, `shown` (without credentials) and `names`.
 __kong_entities: >-
@@ -39,9 +39,9 @@ __kong_files: >-
   {%- set entities = __kong_entities -%}
   {{ {'/etc/kong/kong.conf': {'mode': '0600', 'effect': 'reload'},
       '/etc/kong/wildcard': {'effect': 'restart', 'when': __kong_has_vip},
-      '/etc/kong/serves.conf': {'effect': 'reload', 'when': __kong_stored},
-      '/etc/kong/control.cfg': {'unit': __kong_way, 'effect': 'reload', 'when': __kong_led},
-      '/etc/systemd/system/holdfast-kong-control.service': {'unit': __kong_way, 'effect': 'restart', 'when': __kong_led},
+      '/etc/kong/serves.conf': {'effect': 'reload', 'when': __kong_has_database},
+      '/etc/kong/control.cfg': {'unit': __kong_proxy_unit, 'effect': 'reload', 'when': __kong_is_data_plane},
+      '/etc/systemd/system/holdfast-kong-control.service': {'unit': __kong_proxy_unit, 'effect': 'restart', 'when': __kong_is_data_plane},
       '/etc/systemd/system/kong.service.d/*': {'effect': 'none'},
       __kong_declared: {'mode': '0600', 'content': entities.text},
       '/etc/kong/declared.shown.json': {'content': entities.shown}} }}
@@ -49,21 +49,21 @@ __kong_files: >-
 __kong_admin_port: "{{ lookup('holdfast.platform.port', 'kong', 'admin') }}"
 # The kong_config options for this member.
 __kong_admin:
-  database: "{{ __kong_stored }}"
+  database: "{{ __kong_has_database }}"
   role: "{{ __kong_role }}"
   path: "{{ __kong_declared }}"
-  url: "{{ __kong_ready | dirname | dirname if __kong_led else 'https://127.0.0.1:' ~ __kong_admin_port }}"
+  url: "{{ __kong_ready | dirname | dirname if __kong_is_data_plane else 'https://127.0.0.1:' ~ __kong_admin_port }}"
   ca: "{{ __kong_pki }}/ca.crt"
   certificate: "{{ __kong_pki }}/kong.crt"
   key: "{{ __kong_pki }}/kong.key"
 
 # kong.conf: the overridable settings, followed by the reserved ones.
 __kong_configuration: >-
-  {{ __kong_free | combine(kong_settings | holdfast.platform.unreserved('kong_settings', __kong_reserved)) | combine(__kong_reserved) }}
+  {{ __kong_overridable | combine(kong_settings | holdfast.platform.unreserved('kong_settings', __kong_reserved)) | combine(__kong_reserved) }}
 __kong_reserved: >-
-  {{ __kong_fixed | combine(__kong_with_database if __kong_stored else __kong_without_database,
-                            {'traditional': {}, 'control_plane': __kong_leading, 'data_plane': __kong_following}[__kong_role]) }}
-__kong_free:
+  {{ __kong_fixed | combine(__kong_with_database if __kong_has_database else __kong_without_database,
+                            {'traditional': {}, 'control_plane': __kong_control_plane, 'data_plane': __kong_data_plane}[__kong_role]) }}
+__kong_overridable:
   headers: "off"
   log_level: warn
   # Omits the query string, which may contain an API key.
@@ -97,7 +97,7 @@ __kong_fixed:
   client_ssl_cert_key: "{{ __kong_pki }}/kong.key"
   lua_ssl_trusted_certificate: "system,{{ __kong_pki }}/ca.crt"
   lua_ssl_verify_depth: "3"
-__kong_without_database: "{{ {'database': 'off'} | combine({} if __kong_led else {'declarative_config': __kong_declared}) }}"
+__kong_without_database: "{{ {'database': 'off'} | combine({} if __kong_is_data_plane else {'declarative_config': __kong_declared}) }}"
 __kong_with_database:
   database: postgres
   pg_host: 127.0.0.1
@@ -116,11 +116,11 @@ __kong_cluster:
   cluster_cert: "{{ __kong_pki }}/kong.crt"
   cluster_cert_key: "{{ __kong_pki }}/kong.key"
   cluster_ca_cert: "{{ __kong_pki }}/ca.crt"
-__kong_leading: >-
+__kong_control_plane: >-
   {{ __kong_cluster | combine({'role': 'control_plane', 'proxy_listen': 'off',
      'cluster_listen': __kong_address ~ ':' ~ lookup('holdfast.platform.port', 'kong', 'cluster')}) }}
 # A data plane caches its configuration on disk, so it can start without a control plane.
-__kong_following: >-
+__kong_data_plane: >-
   {{ __kong_cluster | combine({'role': 'data_plane', 'admin_listen': 'off',
      'cluster_control_plane': '127.0.0.1:' ~ lookup('holdfast.platform.port', 'kong', 'control'),
      'cluster_server_name': 'kong.' ~ site_domain | default('internal')}) }}

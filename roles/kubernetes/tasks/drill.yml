@@ -5,18 +5,18 @@
     settings: "{{ __kubernetes_settings }}"
     state: chosen
   run_once: true
-  register: __kubernetes_newest
+  register: __kubernetes_latest
 
 - name: Start the backup in isolation and compare it with the cluster
   holdfast.platform.kubernetes_drill:
-    copy: "{{ __kubernetes_newest.chosen }}"
+    copy: "{{ __kubernetes_latest.chosen }}"
   run_once: true
-  register: __kubernetes_drilled
+  register: __kubernetes_drill
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      "{{ __kubernetes_drilled.figures | combine({'copy': __kubernetes_newest.chosen.id[:8], 'repository': __kubernetes_newest.chosen.repository}) }}"
+      "{{ __kubernetes_drill.figures | combine({'copy': __kubernetes_latest.chosen.id[:8], 'repository': __kubernetes_latest.chosen.repository}) }}"
   when: not ansible_check_mode
   run_once: true
 

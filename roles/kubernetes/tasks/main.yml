@@ -23,7 +23,7 @@
       register: __kubernetes_member
 
     - name: Bootstrap a new cluster or join the existing cluster
-      ansible.builtin.include_tasks: main/form.yml
+      ansible.builtin.include_tasks: main/bootstrap.yml
       when: __kubernetes_member.standing != 'member'
 
     # The timer does not fire until the next full hour.

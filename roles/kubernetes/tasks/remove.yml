@@ -7,7 +7,7 @@
 
 - name: Require a valid node name and another reachable control plane node
   ansible.builtin.assert:
-    that: [kubernetes_remove_node in __kubernetes_nodes, __kubernetes_helpers | length > 0]
+    that: [kubernetes_remove_node in __kubernetes_nodes, __kubernetes_delegates | length > 0]
     fail_msg: >-
       {{ 'no other control plane node is reachable, and the last one cannot be removed' if kubernetes_remove_node in __kubernetes_nodes else
       'kubernetes_remove_node is "' ~ kubernetes_remove_node ~ '", which is not a node: name the node to remove, as in holdfast remove ' ~
@@ -24,7 +24,7 @@
   when: [inventory_hostname == kubernetes_remove_node, __kubernetes_leaving | length > 0]
 
 - name: Remove the node through a remaining control plane node
-  delegate_to: "{{ __kubernetes_helpers[0] }}"
+  delegate_to: "{{ __kubernetes_delegates[0] }}"
   run_once: true
   any_errors_fatal: true
   block:

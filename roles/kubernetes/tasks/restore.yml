@@ -1,6 +1,6 @@
 ---
 - name: Restore the cluster from a backup
-  ansible.builtin.include_tasks: restore/copy.yml
+  ansible.builtin.include_tasks: restore/backup.yml
   when: kubernetes_restore_time not in kubernetes_members | map(attribute='name')
 
 - name: Recover the cluster from the surviving control plane node

@@ -11,14 +11,14 @@
     - name: Wait for every API server to load the keys
       holdfast.platform.kubernetes_encryption:
         state: loaded
-        server: "{{ __kubernetes_own_server }}"
+        server: "{{ __kubernetes_local_server }}"
       module_defaults:
         group/holdfast.platform.etcd: "{{ __kubernetes_access }}"
 
 - name: Encrypt all Secrets with the new key
   holdfast.platform.kubernetes_encryption:
     state: rewritten
-    server: "{{ __kubernetes_own_server }}"
+    server: "{{ __kubernetes_local_server }}"
   module_defaults:
     group/holdfast.platform.etcd: "{{ __kubernetes_access }}"
   when: "'kubernetes/encryption' in __kubernetes_rotating and kubernetes_rotation_phase == 'drained'"
@@ -27,12 +27,12 @@
 # Rotating the service account key or a CA needs a rolling restart of the static pods.
 - name: Trust the new signing key or CA, switch to it or retire the old one
   ansible.builtin.import_tasks: main.yml
-  when: __kubernetes_read_by_pods | length > 0 and kubernetes_rotation_phase in ['added', 'switched', 'retired']
+  when: __kubernetes_rotating_pki | length > 0 and kubernetes_rotation_phase in ['added', 'switched', 'retired']
 
 - name: Reissue service account tokens with the new key
   ansible.builtin.include_tasks: rotate/tokens.yml
   when: "'kubernetes/service_account' in __kubernetes_rotating and kubernetes_rotation_phase == 'drained'"
 
 - name: Verify the CA rotation across the cluster
-  ansible.builtin.include_tasks: rotate/authorities.yml
-  when: __kubernetes_leaving_authorities | length > 0 and kubernetes_rotation_phase in ['verified', 'drained', 'retired']
+  ansible.builtin.include_tasks: rotate/ca.yml
+  when: __kubernetes_rotating_cas | length > 0 and kubernetes_rotation_phase in ['verified', 'drained', 'retired']

@@ -7,23 +7,23 @@
     version: "v{{ __kubernetes_version }}"
     servers: "{{ kubernetes_members | holdfast.platform.endpoints(kubernetes_api_port) }}"
   any_errors_fatal: true
-  delegate_to: "{{ __kubernetes_here[0] }}"
+  delegate_to: "{{ __kubernetes_active_planes[0] }}"
   run_once: true
-  register: __kubernetes_due
+  register: __kubernetes_pending
 
 - name: Upgrade the cluster
-  when: __kubernetes_due.due
+  when: __kubernetes_pending.due
   any_errors_fatal: true
   block:
     - name: Download the binaries and images
       ansible.builtin.include_role:
         name: holdfast.platform.kubernetes_node
-        tasks_from: upgrade/fetched.yml
+        tasks_from: upgrade/download.yml
 
     # A newer version may write data that an older version cannot read, so a backup is the only rollback.
     - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
-      when: [__kubernetes_backups, __kubernetes_due.control_planes | length > 0, inventory_hostname in __kubernetes_here]
+      when: [__kubernetes_backups, __kubernetes_pending.control_planes | length > 0, inventory_hostname in __kubernetes_active_planes]
 
     - name: Upgrade the API servers, one at a time
       holdfast.platform.kubernetes_upgrade:
@@ -33,21 +33,21 @@
         address: "{{ __kubernetes_self.address }}"
         config: "{{ lookup('ansible.builtin.template', __kubernetes_config) }}"
         guard: "{{ __kubernetes_guard }}"
-      when: [inventory_hostname in __kubernetes_here, __kubernetes_due.control_planes | length > 0]
+      when: [inventory_hostname in __kubernetes_active_planes, __kubernetes_pending.control_planes | length > 0]
 
     - name: Update kubeadm's in-cluster configuration
       holdfast.platform.kubernetes_upgrade:
         state: cluster
         version: "v{{ __kubernetes_version }}"
         config: "{{ lookup('ansible.builtin.template', __kubernetes_config) }}"
-      when: inventory_hostname == __kubernetes_here[0]
+      when: inventory_hostname == __kubernetes_active_planes[0]
 
     # Hosts run a task in any order, so control plane nodes need a separate task to go first.
     - name: Upgrade the control plane nodes, one at a time
       ansible.builtin.include_role:
         name: holdfast.platform.kubernetes_node
         tasks_from: upgrade.yml
-      loop: "{{ __kubernetes_leading }}"
+      loop: "{{ __kubernetes_plane_batches }}"
       loop_control: {loop_var: __kubernetes_batch}
       when: inventory_hostname in __kubernetes_batch
       vars:
@@ -65,8 +65,8 @@
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       version: "v{{ __kubernetes_version }}"
-      control_planes: "{{ __kubernetes_due.control_planes | length }}"
-      nodes: "{{ (__kubernetes_leading + __kubernetes_workers) | flatten | length }}"
+      control_planes: "{{ __kubernetes_pending.control_planes | length }}"
+      nodes: "{{ (__kubernetes_plane_batches + __kubernetes_workers) | flatten | length }}"
   run_once: true
 
 - name: Report the upgrade results

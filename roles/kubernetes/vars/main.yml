@@ -45,14 +45,14 @@ __kubernetes_backup:
   keep: "{{ kubernetes_backup_keep | holdfast.platform.typed('kubernetes_backup_keep') }}"
 
 # Checksum of the files that the API server reads only at startup. It is in the pod's environment, so changing a file restarts the pod.
-__kubernetes_read_once: "{{ (lookup('ansible.builtin.template', __kubernetes_templates ~ 'audit.yaml.j2')
+__kubernetes_config_checksum: "{{ (lookup('ansible.builtin.template', __kubernetes_templates ~ 'audit.yaml.j2')
   ~ lookup('ansible.builtin.template', __kubernetes_templates ~ 'admission.yaml.j2')
-  ~ __kubernetes_service_account_public | join ~ __kubernetes_trusted) | hash('sha256') }}"
+  ~ __kubernetes_service_account_public | join ~ __kubernetes_ca_checksum) | hash('sha256') }}"
 __kubernetes_service_account_public: "{{ [kubernetes_service_account_keys] | flatten | map('holdfast.platform.public_key') | list }}"
 __kubernetes_templates: "{{ role_path }}/templates/etc/holdfast/kubernetes/"
 
 # Checksum of the trusted CAs, regardless of which one signs. Components read them only at startup, so a change restarts the components.
-__kubernetes_trusted: "{{ [kubernetes_ca, kubernetes_etcd_ca, kubernetes_front_proxy_ca] | flatten
+__kubernetes_ca_checksum: "{{ [kubernetes_ca, kubernetes_etcd_ca, kubernetes_front_proxy_ca] | flatten
   | map('regex_search', __kubernetes_certificate) | sort | join | hash('sha256') }}"
 
 # Flags, by name.
@@ -111,34 +111,34 @@ __kubernetes_units: >-
 
 # etcd connection options for this role's tasks.
 __kubernetes_access: "{{ __kubernetes_etcd | combine({'endpoints': __kubernetes_etcd_endpoints, 'user': ''}) }}"
-__kubernetes_own_server: "https://{{ __kubernetes_self.address }}:{{ kubernetes_api_port }}"
+__kubernetes_local_server: "https://{{ __kubernetes_self.address }}:{{ kubernetes_api_port }}"
 
 # Secrets whose rotation is in the current phase; those among them that restart static pods; and the CAs among them.
 __kubernetes_rotating: "{{ lookup('holdfast.platform.rotating', 'kubernetes', kubernetes_rotation_phase) }}"
-__kubernetes_read_by_pods: "{{ __kubernetes_rotating | intersect(__kubernetes_authorities + ['kubernetes/service_account']) }}"
-__kubernetes_leaving_authorities: "{{ __kubernetes_rotating | intersect(__kubernetes_authorities) }}"
-__kubernetes_authorities: [kubernetes/ca, kubernetes/etcd_ca, kubernetes/front_proxy_ca]
+__kubernetes_rotating_pki: "{{ __kubernetes_rotating | intersect(__kubernetes_ca_secrets + ['kubernetes/service_account']) }}"
+__kubernetes_rotating_cas: "{{ __kubernetes_rotating | intersect(__kubernetes_ca_secrets) }}"
+__kubernetes_ca_secrets: [kubernetes/ca, kubernetes/etcd_ca, kubernetes/front_proxy_ca]
 
 # Membership state of each control plane node in this run, by name.
-__kubernetes_standings: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kubernetes_member', 'standing']))) }}"
-__kubernetes_founder: "{{ __kubernetes_standings | holdfast.platform.founder }}"
+__kubernetes_member_states: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kubernetes_member', 'standing']))) }}"
+__kubernetes_bootstrapper: "{{ __kubernetes_member_states | holdfast.platform.founder }}"
 
 # Upgrade: control plane nodes in this run, and batches of nodes to upgrade (one control plane node, or several workers in one zone).
-__kubernetes_here: "{{ kubernetes_members | map(attribute='name') | intersect(ansible_play_hosts) }}"
+__kubernetes_active_planes: "{{ kubernetes_members | map(attribute='name') | intersect(ansible_play_hosts) }}"
 __kubernetes_workers: >-
-  {{ kubernetes_nodes | rejectattr('name', 'in', __kubernetes_here) | selectattr('name', 'in', ansible_play_hosts)
-     | selectattr('name', 'in', __kubernetes_due.nodes) | groupby('zone') | map(attribute=1)
+  {{ kubernetes_nodes | rejectattr('name', 'in', __kubernetes_active_planes) | selectattr('name', 'in', ansible_play_hosts)
+     | selectattr('name', 'in', __kubernetes_pending.nodes) | groupby('zone') | map(attribute=1)
      | map('map', attribute='name') | map('batch', kubernetes_upgrade_workers | int) | map('list') | flatten(levels=1) }}
-__kubernetes_leading: "{{ __kubernetes_here | intersect(__kubernetes_due.nodes) | batch(1) | list }}"
+__kubernetes_plane_batches: "{{ __kubernetes_active_planes | intersect(__kubernetes_pending.nodes) | batch(1) | list }}"
 
 # Removal: the node's member entry if it is a control plane node, and the control plane nodes that can remove it.
 __kubernetes_nodes: "{{ kubernetes_nodes | map(attribute='name') }}"
 __kubernetes_leaving: "{{ kubernetes_members | selectattr('name', 'equalto', kubernetes_remove_node) | list }}"
-__kubernetes_helpers: "{{ __kubernetes_here | difference([kubernetes_remove_node]) }}"
+__kubernetes_delegates: "{{ __kubernetes_active_planes | difference([kubernetes_remove_node]) }}"
 
 # Checks that `verify` runs on a control plane node.
 __kubernetes_checks:
-  - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, --server, "{{ __kubernetes_own_server }}", get, --raw, /readyz]
+  - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, --server, "{{ __kubernetes_local_server }}", get, --raw, /readyz]
     expect: ^ok$
     says: the API server on this control plane node is not ready
   - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, get, node, "{{ inventory_hostname }}", --output, "jsonpath={.metadata.name}"]

@@ -23,7 +23,7 @@
       ansible.builtin.shell:
         cmd: timeout 60 sh -c 'while grep -qs "^ *98 " /proc/net/netfilter/nfnetlink_queue; do sleep 1; done' && nft destroy table inet kube-network-policies
       delegate_to: "{{ item }}"
-      loop: "{{ __kubernetes_content_names | intersect(groups['all']) if __kubernetes_content_left else [] }}"
+      loop: "{{ __kubernetes_content_names | intersect(groups['all']) if __kubernetes_content_pruned else [] }}"
       changed_when: true
       vars:
-        __kubernetes_content_left: "{{ 'DaemonSet.apps kube-system/kube-network-policies' in __kubernetes_content_applied.pruned | default([]) }}"
+        __kubernetes_content_pruned: "{{ 'DaemonSet.apps kube-system/kube-network-policies' in __kubernetes_content_applied.pruned | default([]) }}"

@@ -14,7 +14,7 @@
   holdfast.platform.kubernetes_nodes:
     nodes: "{{ __kubernetes_content_site.nodes }}"
   check_mode: true
-  register: __kubernetes_content_nodes_now
+  register: __kubernetes_content_node_check
   changed_when: false
   failed_when: false
   run_once: true
@@ -39,13 +39,13 @@
 
 - name: Fail if any check found a problem
   ansible.builtin.assert:
-    that: __kubernetes_content_wrong | length == 0
-    fail_msg: "{{ __kubernetes_content_wrong | join('; ') }}"
+    that: __kubernetes_content_problems | length == 0
+    fail_msg: "{{ __kubernetes_content_problems | join('; ') }}"
     quiet: true
   vars:
-    __kubernetes_content_differing: "{{ __kubernetes_content_nodes_now.nodes | default([]) }}"
-    __kubernetes_content_wrong: >-
-      {{ [__kubernetes_content_health.msg | default(''), __kubernetes_content_nodes_now.msg | default(''),
-          'drift from the inventory: nodes ' ~ __kubernetes_content_differing | join(', ') if __kubernetes_content_differing else '',
+    __kubernetes_content_drifted: "{{ __kubernetes_content_node_check.nodes | default([]) }}"
+    __kubernetes_content_problems: >-
+      {{ [__kubernetes_content_health.msg | default(''), __kubernetes_content_node_check.msg | default(''),
+          'drift from the inventory: nodes ' ~ __kubernetes_content_drifted | join(', ') if __kubernetes_content_drifted else '',
           __kubernetes_content_applied.msg | default('')] | select | unique }}
   run_once: true

@@ -26,7 +26,7 @@ kubernetes_node_kubelet_port: "{{ lookup('holdfast.platform.port', 'kubernetes_n
 # Images from the lock file to preload on the node.
 kubernetes_node_images: >-
   {{ ['coredns', 'flannel', 'kube-proxy', 'metrics-server', 'pause'] + (['kube-network-policies'] if kubernetes_node_network_policies | bool else [])
-     + (['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] if __kubernetes_node_leads else []) }}
+     + (['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] if __kubernetes_node_is_control else []) }}
 
 # Whether containerd pulls an image from its registry if the mirror has no archive of it, as with a mirror of vendor releases.
 kubernetes_node_pull: false

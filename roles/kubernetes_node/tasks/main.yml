@@ -1,7 +1,7 @@
 ---
 - name: Install the packages
   holdfast.platform.packages:
-    names: "{{ __kubernetes_node_packages + (__kubernetes_node_control_packages if __kubernetes_node_leads else []) }}"
+    names: "{{ __kubernetes_node_packages + (__kubernetes_node_control_packages if __kubernetes_node_is_control else []) }}"
     requires: "{{ __kubernetes_node_requires }}"
 
 - name: Install the binaries
@@ -12,14 +12,14 @@
     url: "{{ kubernetes_node_mirror_url }}"
     directory: "{{ mirror_directory | default(omit) }}"
     lock: "{{ mirror_lock | default(omit) }}"
-  register: __kubernetes_node_programs
+  register: __kubernetes_node_binaries
 
 - name: Report binaries that are held at their installed version
   ansible.builtin.debug:
     msg: >-
-      this node joined its cluster with Kubernetes {{ __kubernetes_node_programs.held.kubernetes }} and stays at that version; the lock file specifies
+      this node joined its cluster with Kubernetes {{ __kubernetes_node_binaries.held.kubernetes }} and stays at that version; the lock file specifies
       {{ lookup('holdfast.platform.artifact', 'kubernetes') }}
-  when: __kubernetes_node_programs.held | length > 0
+  when: __kubernetes_node_binaries.held | length > 0
 
 - name: Apply the configuration
   holdfast.platform.bundle:
@@ -37,9 +37,9 @@
   holdfast.platform.member:
     service: kubernetes_node
     units: "{{ __kubernetes_node_units }}"
-    effects: "{{ __kubernetes_node_bundle.effects | combine(__kubernetes_node_programs_effects) }}"
+    effects: "{{ __kubernetes_node_bundle.effects | combine(__kubernetes_node_binary_effects) }}"
     bundles: [kubernetes_node]
 
 - name: Preload the missing images
   ansible.builtin.import_tasks: main/images.yml
-  when: __kubernetes_node_programs.missing_images | length > 0
+  when: __kubernetes_node_binaries.missing_images | length > 0

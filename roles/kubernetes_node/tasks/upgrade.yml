@@ -7,7 +7,7 @@
     nodes: ["{{ inventory_hostname }}"]
     why: "upgrade to {{ __kubernetes_node_target }}"
     timeout: "{{ kubernetes_node_drain_timeout }}"
-  delegate_to: "{{ __kubernetes_node_asked }}"
+  delegate_to: "{{ __kubernetes_node_delegate }}"
 
 - name: Activate the new binaries
   holdfast.platform.artifact:
@@ -28,4 +28,4 @@
     state: released
     nodes: ["{{ inventory_hostname }}"]
     timeout: "{{ kubernetes_node_drain_timeout }}"
-  delegate_to: "{{ __kubernetes_node_asked }}"
+  delegate_to: "{{ __kubernetes_node_delegate }}"

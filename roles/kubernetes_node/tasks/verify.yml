@@ -32,10 +32,10 @@
         lock: "{{ mirror_lock | default(omit) }}"
       check_mode: true
       changed_when: false
-      register: __kubernetes_node_checked
+      register: __kubernetes_node_image_check
 
     - name: Require all images to be present
       ansible.builtin.assert:
-        that: __kubernetes_node_checked.missing | length == 0
-        fail_msg: "images are missing from containerd or have different content: {{ __kubernetes_node_checked.missing | join(', ') }}; deploy the site"
+        that: __kubernetes_node_image_check.missing | length == 0
+        fail_msg: "images are missing from containerd or have different content: {{ __kubernetes_node_image_check.missing | join(', ') }}; deploy the site"
         quiet: true

@@ -12,14 +12,14 @@ __kubernetes_node_packages:
 # Backup tools for control plane nodes. Installing them here saves a second package task in the kubernetes role.
 __kubernetes_node_control_packages: [openssh-client, restic]
 __kubernetes_node_units: >-
-  {{ ['containerd.service', 'kubernetes-balancer.service', 'kubelet.service'] + ([__kubernetes_node_figures] if __kubernetes_node_watched else []) }}
+  {{ ['containerd.service', 'kubernetes-balancer.service', 'kubelet.service'] + ([__kubernetes_node_timer] if __kubernetes_node_monitored else []) }}
 # The metrics timer runs only if node_exporter is scraped.
-__kubernetes_node_watched: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
-__kubernetes_node_figures: holdfast-kubernetes-figures.timer
+__kubernetes_node_monitored: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
+__kubernetes_node_timer: holdfast-kubernetes-figures.timer
 
 # This host.
 __kubernetes_node_self: "{{ kubernetes_node_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
-__kubernetes_node_leads: "{{ kubernetes_node_control_planes | selectattr('name', 'equalto', inventory_hostname) | length > 0 }}"
+__kubernetes_node_is_control: "{{ kubernetes_node_control_planes | selectattr('name', 'equalto', inventory_hostname) | length > 0 }}"
 
 # The kubelet and kube-proxy in nftables mode are tested with kernel 5.13 and newer (kubernetes.io, Virtual IPs and Service Proxies).
 __kubernetes_node_requires:
@@ -29,15 +29,15 @@ __kubernetes_node_requires:
   controllers: [cpu, cpuset, memory, pids]
   modules: "{{ kubernetes_node_modules }}"
   unit: kubernetes-balancer.service
-  ports: "{{ [kubernetes_node_balancer_port, kubernetes_node_kubelet_port] + ([kubernetes_node_api_port] if __kubernetes_node_leads else []) }}"
+  ports: "{{ [kubernetes_node_balancer_port, kubernetes_node_kubelet_port] + ([kubernetes_node_api_port] if __kubernetes_node_is_control else []) }}"
 
 # Binaries. A joined node keeps its Kubernetes version; only an upgrade changes it.
-__kubernetes_node_artifacts: "{{ ['containerd', 'cni-plugins', 'kubernetes'] + (['etcd'] if __kubernetes_node_leads else []) }}"
+__kubernetes_node_artifacts: "{{ ['containerd', 'cni-plugins', 'kubernetes'] + (['etcd'] if __kubernetes_node_is_control else []) }}"
 __kubernetes_node_joined: /etc/kubernetes/kubelet.conf
 
 # Target version of an upgrade, and the control plane node that drains and uncordons this node.
 __kubernetes_node_target: "v{{ lookup('holdfast.platform.artifact', 'kubernetes') }}"
-__kubernetes_node_asked: "{{ kubernetes_node_control_planes | map(attribute='name') | intersect(ansible_play_hosts) | first }}"
+__kubernetes_node_delegate: "{{ kubernetes_node_control_planes | map(attribute='name') | intersect(ansible_play_hosts) | first }}"
 
 # Files with non-default bundle settings.
 __kubernetes_node_files:
@@ -52,13 +52,13 @@ __kubernetes_node_files:
   /etc/systemd/system/haproxy.service.d/*: {unit: null, effect: none}
   /etc/systemd/system/kubelet.service: {mode: "0600", unit: kubelet.service, effect: restart}
   /etc/systemd/system/kubernetes-balancer.service: {unit: null, effect: none}      # takes effect at the next start
-  /etc/systemd/system/holdfast-kubernetes-figures.*: {unit: "{{ __kubernetes_node_figures }}", effect: restart, when: "{{ __kubernetes_node_watched }}"}
+  /etc/systemd/system/holdfast-kubernetes-figures.*: {unit: "{{ __kubernetes_node_timer }}", effect: restart, when: "{{ __kubernetes_node_monitored }}"}
   /usr/local/lib/holdfast/kubernetes_node/figures:
     mode: "0755"
     unit: null
     effect: none
-    when: "{{ __kubernetes_node_watched }}"
-    content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_kubernetes/figures.py') }}\n"
+    when: "{{ __kubernetes_node_monitored }}"
+    content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_kubernetes/metrics.py') }}\n"
 
 # containerd reads these at each pull.
 __kubernetes_node_registry_files: >-
@@ -70,9 +70,9 @@ __kubernetes_node_registry_files: >-
 __kubernetes_node_kubelet: >-
   {{ {'apiVersion': 'kubelet.config.k8s.io/v1beta1', 'kind': 'KubeletConfiguration'}
      | combine(kubernetes_node_kubelet | combine(kubernetes_node_kubelet_extra, recursive=true)
-               | holdfast.platform.unreserved('kubernetes_node_kubelet_extra', __kubernetes_node_kubelet_own),
-               __kubernetes_node_kubelet_own, recursive=true) }}
-__kubernetes_node_kubelet_own:
+               | holdfast.platform.unreserved('kubernetes_node_kubelet_extra', __kubernetes_node_kubelet_required),
+               __kubernetes_node_kubelet_required, recursive=true) }}
+__kubernetes_node_kubelet_required:
   port: "{{ kubernetes_node_kubelet_port }}"
   cgroupDriver: systemd
   rotateCertificates: true
@@ -85,6 +85,6 @@ __kubernetes_node_kubelet_check: |-
   grep -E 'failed to (load|validate) kubelet config'
 
 # Units to restart because their binaries changed, in addition to those whose files changed.
-__kubernetes_node_programs_effects: >-
-  {{ ({'containerd.service': 'restart'} if __kubernetes_node_programs.programs | intersect(['containerd', 'containerd-shim-runc-v2']) else {})
-     | combine({'kubelet.service': 'restart'} if 'kubelet' in __kubernetes_node_programs.programs else {}) }}
+__kubernetes_node_binary_effects: >-
+  {{ ({'containerd.service': 'restart'} if __kubernetes_node_binaries.programs | intersect(['containerd', 'containerd-shim-runc-v2']) else {})
+     | combine({'kubelet.service': 'restart'} if 'kubelet' in __kubernetes_node_binaries.programs else {}) }}

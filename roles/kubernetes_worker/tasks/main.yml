@@ -21,7 +21,7 @@
       ansible.builtin.include_tasks: main/join.yml
       when: __kubernetes_worker_member.standing != 'member'
       vars:
-        __kubernetes_worker_standings: >-
+        __kubernetes_worker_states: >-
           {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kubernetes_worker_member', 'standing'])) }}
         # Existing members never run the included tasks.
-        __kubernetes_worker_asker: "{{ __kubernetes_worker_standings | rejectattr(1, 'equalto', 'member') | map('first') | first }}"
+        __kubernetes_worker_requester: "{{ __kubernetes_worker_states | rejectattr(1, 'equalto', 'member') | map('first') | first }}"

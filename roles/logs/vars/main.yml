@@ -59,11 +59,11 @@ __logs_files:
     mode: "0600"
     content: "{{ __logs_access | combine(__logs_keeper_settings) | to_json }}"
   /etc/systemd/system/holdfast-logs.*: {unit: "{{ __logs_timer }}", effect: restart}
-__logs_programs: /usr/local/lib/holdfast/logs
+__logs_code_directory: /usr/local/lib/holdfast/logs
 # The retention job runs the collection's own code, so the deployed code is the tested code.
 __logs_modules: >-
   {{ ['_cluster/members', '_cluster/rest', '_elasticsearch/client', '_host/run', '_logs/keeping']
-  | map('regex_replace', '^', __logs_programs ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
+  | map('regex_replace', '^', __logs_code_directory ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
   | map('regex_replace', '$', '.py') }}
 
 # Connection details and credentials for clients.

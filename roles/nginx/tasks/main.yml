@@ -9,7 +9,7 @@
   check_mode: false
   changed_when: false
   register: __nginx_resolver
-  when: __nginx_served.dns_names | length > 0
+  when: __nginx_config.dns_names | length > 0
 
 - name: Issue the certificates
   holdfast.platform.certificate:
@@ -32,4 +32,4 @@
     units: "{{ __nginx_units }}"
     effects: "{{ __nginx_bundle.effects }}"
     bundles: [nginx]
-    ready: {url: "{{ __nginx_ready }}", ca: "{{ __nginx_trusted }}"}
+    ready: {url: "{{ __nginx_ready }}", ca: "{{ __nginx_ca_file }}"}

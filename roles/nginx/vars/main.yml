@@ -1,18 +1,18 @@
 ---
-__nginx_packages: "{{ ['nginx', 'ca-certificates'] + (['prometheus-nginx-exporter'] if __nginx_exported else []) }}"
+__nginx_packages: "{{ ['nginx', 'ca-certificates'] + (['prometheus-nginx-exporter'] if __nginx_exporter_enabled else []) }}"
 __nginx_unit: nginx.service
 # The exporter runs only if it is scraped. nginx verifies the client certificate and proxies the request to it.
-__nginx_exported: "{{ lookup('holdfast.platform.sources', 'nginx', 'metrics') | length > 0 }}"
+__nginx_exporter_enabled: "{{ lookup('holdfast.platform.sources', 'nginx', 'metrics') | length > 0 }}"
 __nginx_exporter: prometheus-nginx-exporter.service
 __nginx_exporter_address: "127.0.0.1:{{ lookup('holdfast.platform.port', 'nginx', 'exporter') }}"
-__nginx_units: "{{ [__nginx_unit] + ([__nginx_exporter] if __nginx_exported else []) }}"
+__nginx_units: "{{ [__nginx_unit] + ([__nginx_exporter] if __nginx_exporter_enabled else []) }}"
 __nginx_pki: /etc/holdfast/pki/nginx
 __nginx_address: "{{ (lookup('holdfast.platform.hosts', 'nginx') | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
 __nginx_http: "{{ lookup('holdfast.platform.port', 'nginx', 'http') }}"
 __nginx_https: "{{ lookup('holdfast.platform.port', 'nginx', 'https') }}"
-__nginx_trusted: "{{ __nginx_pki }}/ca.crt"
+__nginx_ca_file: "{{ __nginx_pki }}/ca.crt"
 __nginx_ready: "https://{{ __nginx_address }}:{{ __nginx_https }}/-/ready"
-__nginx_served: >-
+__nginx_config: >-
   {{ lookup('holdfast.platform.edge_sites', nginx_sites, headers=nginx_headers, directives=nginx_directives,
             trusted_proxies=nginx_trusted_proxies | holdfast.platform.listed, resolver=__nginx_resolver.stdout | default('')) }}
 __nginx_ejection: >-
@@ -24,14 +24,14 @@ __nginx_certificates:
   nginx:
     owner: root
     usage: [server, client]
-    names: "{{ __nginx_served.sites | rejectattr('own') | map(attribute='names') | flatten + nginx_names | holdfast.platform.listed }}"
+    names: "{{ __nginx_config.sites | rejectattr('own') | map(attribute='names') | flatten + nginx_names | holdfast.platform.listed }}"
 
 # The configuration, plus a file for each custom certificate, key, backend CA and basic authentication login.
 __nginx_files: >-
-  {%- set served = __nginx_served -%}
+  {%- set served = __nginx_config -%}
   {%- set files = {'/etc/nginx/nginx.conf': {'mode': '0600' if served.secret else '0644'},
   '/etc/systemd/system/nginx.service.d/*': {'effect': 'none'},
-  '/etc/default/prometheus-nginx-exporter': {'unit': __nginx_exporter, 'effect': 'restart', 'when': __nginx_exported}} -%}
+  '/etc/default/prometheus-nginx-exporter': {'unit': __nginx_exporter, 'effect': 'restart', 'when': __nginx_exporter_enabled}} -%}
   {%- for site in served.sites -%}
   {%- if site.own -%}
   {%- set _ = files.update({'/etc/holdfast/nginx/' ~ site.name ~ '.crt': {'content': nginx_sites[site.name].certificate | trim ~ '\n'},

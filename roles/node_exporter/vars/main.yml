@@ -1,7 +1,7 @@
 ---
 __node_exporter_packages: [prometheus-node-exporter, dbus, openssl]
 # The exporter only runs if something scrapes it.
-__node_exporter_asked: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
+__node_exporter_scraped: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
 
 __node_exporter_unit: prometheus-node-exporter.service
 __node_exporter_timer: holdfast-certificate-ends.timer
@@ -14,10 +14,10 @@ __node_exporter_options:
   - --collector.textfile.directory=/var/lib/holdfast/*/metrics
 
 # The exporter rejects duplicate flags, so `node_exporter_options` takes precedence over these.
-__node_exporter_given: "{{ node_exporter_options | holdfast.platform.listed | join(' ') }}"
+__node_exporter_user_flags: "{{ node_exporter_options | holdfast.platform.listed | join(' ') }}"
 __node_exporter_flags: >-
-  {{ ([] if __node_exporter_given is search('collector.filesystem.(ignored-)?mount-points') else [__node_exporter_mounts])
-  + (['--collector.netdev.address-info'] if __node_exporter_virtual_ip and 'netdev.address-info' not in __node_exporter_given else []) }}
+  {{ ([] if __node_exporter_user_flags is search('collector.filesystem.(ignored-)?mount-points') else [__node_exporter_mounts])
+  + (['--collector.netdev.address-info'] if __node_exporter_virtual_ip and 'netdev.address-info' not in __node_exporter_user_flags else []) }}
 # Debian's default also excludes /mnt, where data disks often are.
 __node_exporter_mounts: --collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|media|var/lib/docker/.+|var/lib/containers/storage/.+)($|/)
 __node_exporter_virtual_ip: "{{ inventory_hostname in lookup('holdfast.platform.hosts', 'keepalived') | map(attribute='name') }}"
@@ -29,7 +29,7 @@ __node_exporter_files:
   /usr/local/lib/holdfast/certificate-ends:
     mode: "0755"
     unit: "{{ __node_exporter_timer }}"
-    content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_certificate/ends.py') }}\n"
+    content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/_certificate/expiry.py') }}\n"
   /usr/local/lib/holdfast/drifted-files:
     mode: "0755"
     unit: "{{ __node_exporter_timer }}"

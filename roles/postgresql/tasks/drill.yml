@@ -20,15 +20,15 @@
       holdfast.platform.postgresql_state:
         hosts: ["/run/holdfast-postgresql-drill"]
         port: 5499
-        databases: "{{ __postgresql_drill_of.postgresql_databases | default({}) }}"
+        databases: "{{ __postgresql_drill_member_vars.postgresql_databases | default({}) }}"
         roles: "{{ __postgresql_drill_accounts }}"
-        grants: "{{ __postgresql_drill_of.postgresql_grants | default([]) }}"
+        grants: "{{ __postgresql_drill_member_vars.postgresql_grants | default([]) }}"
         pool_user: pgbouncer
 
     - name: Verify the restored instance
       holdfast.platform.postgresql_drill:
         state: verified
-        queries: "{{ __postgresql_drill_of.postgresql_drill_queries | default(postgresql_drill_queries) }}"
+        queries: "{{ __postgresql_drill_member_vars.postgresql_drill_queries | default(postgresql_drill_queries) }}"
         logins: "{{ dict(__postgresql_drill_users | map(attribute='key') | zip(__postgresql_drill_users | map(attribute='value.password'))) }}"
       register: __postgresql_drill_verified
 

@@ -20,7 +20,7 @@
   when:
     - "'/postgresql' in site_adopt | default('') | string"
     - __postgresql_new
-  register: __postgresql_has
+  register: __postgresql_available
 
 # A server that Holdfast did not install, which the operator may want to adopt as the first member.
 - name: Check for an existing server to adopt
@@ -28,7 +28,7 @@
     adopt: "{{ site_adopt | default([]) }}"
     give_up: "{{ site_give_up | default([]) }}"
     founding: "{{ __postgresql_new }}"
-    members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map(attribute='__postgresql_has.stdout_lines', default=[]))) }}"
+    members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map(attribute='__postgresql_available.stdout_lines', default=[]))) }}"
     version: "{{ postgresql_version }}"
     stanza: "{{ postgresql_cluster_name }}"
     bin_dir: "{{ __postgresql_bin }}"

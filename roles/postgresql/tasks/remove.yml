@@ -16,8 +16,8 @@
 # A dead member needs nothing else: its etcd key expires with its lease, which also removes it from the synchronous standbys.
 - name: Wait until the remaining members are healthy
   holdfast.platform.postgresql_health:
-    members: "{{ __postgresql_rest | map(attribute='name') }}"
-    patroni_urls: "{{ __postgresql_rest | holdfast.platform.endpoints(postgresql_patroni_port) }}"
+    members: "{{ __postgresql_remaining | map(attribute='name') }}"
+    patroni_urls: "{{ __postgresql_remaining | holdfast.platform.endpoints(postgresql_patroni_port) }}"
     ca: "{{ __postgresql_pki }}/ca.crt"
     synchronous: "{{ __postgresql_dynamic.synchronous_mode != 'off' }}"
     user: "{{ postgresql_pgbouncer_user }}"
@@ -25,10 +25,10 @@
     # The lease must expire, and Patroni makes only one change per HA loop cycle.
     patience: "{{ postgresql_ttl + 6 * postgresql_loop_wait }}"
   vars:
-    __postgresql_rest: "{{ postgresql_members | rejectattr('name', 'equalto', postgresql_remove_member) }}"
+    __postgresql_remaining: "{{ postgresql_members | rejectattr('name', 'equalto', postgresql_remove_member) }}"
   when: not ansible_check_mode      # the member is still running
   run_once: true
-  register: __postgresql_left
+  register: __postgresql_remaining_health
 
 - name: Delete the removed member's data
   ansible.builtin.file:
@@ -40,6 +40,6 @@
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ postgresql_remove_member }}"
-      leader: "{{ __postgresql_left.leader }}"
+      leader: "{{ __postgresql_remaining_health.leader }}"
   when: not ansible_check_mode
   run_once: true

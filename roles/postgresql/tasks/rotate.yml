@@ -9,14 +9,14 @@
 
 - name: Apply CA and backup store key changes
   ansible.builtin.include_tasks: main.yml
-  when: __postgresql_follows
+  when: __postgresql_rotation_changes_files
 
 # For a user with a single password, the server gets the new password before the members use it.
 - name: Enable the current and the new passwords
   ansible.builtin.import_tasks: main/state.yml
   when: >-
     __postgresql_rotating | length > 0 and postgresql_rotation_phase in ['added', 'retired']
-    or __postgresql_rotating_own | length > 0 and postgresql_rotation_phase == 'switched'
+    or __postgresql_rotating_internal | length > 0 and postgresql_rotation_phase == 'switched'
 
 - name: Test the new credentials from this member
   holdfast.platform.credentials:
@@ -32,19 +32,19 @@
     settings: /etc/holdfast/postgresql/backup.json
     phase: "{{ postgresql_rotation_phase }}"
     timeout: "{{ postgresql_rotation_drain }}"
-  when: [__postgresql_rotating_copies | length > 0, postgresql_backup_stores | length > 0]
-  register: __postgresql_opened
+  when: [__postgresql_rotating_backup | length > 0, postgresql_backup_stores | length > 0]
+  register: __postgresql_repository_keys
 
 - name: Check that the leader updated the repositories
   ansible.builtin.assert:
-    that: ansible_play_hosts | map('extract', hostvars, ['__postgresql_opened', 'leader']) | select('true') | length > 0
+    that: ansible_play_hosts | map('extract', hostvars, ['__postgresql_repository_keys', 'leader']) | select('true') | length > 0
     fail_msg: "no member in this run is the leader, and only the leader takes backups; rerun without --limit, or once the cluster has a leader"
     quiet: true
-  when: __postgresql_opened is not skipped
+  when: __postgresql_repository_keys is not skipped
   run_once: true
 
 - name: Switch this member to the new credentials
-  when: (__postgresql_rotating_own + __postgresql_rotating_copies) | length > 0 and postgresql_rotation_phase == 'switched'
+  when: (__postgresql_rotating_internal + __postgresql_rotating_backup) | length > 0 and postgresql_rotation_phase == 'switched'
   block:
     - name: Write the new configuration
       ansible.builtin.import_tasks: main/files.yml
@@ -63,7 +63,7 @@
 
 - name: Check that the members use the new credentials
   ansible.builtin.include_tasks: rotate/drained.yml
-  when: __postgresql_rotating_own | length > 0 and postgresql_rotation_phase == 'drained'
+  when: __postgresql_rotating_internal | length > 0 and postgresql_rotation_phase == 'drained'
 
 - name: Check that the old credentials are rejected
   holdfast.platform.credentials:

@@ -18,7 +18,7 @@
   # One unavailable backup store does not block the upgrade. Only the lack of a backup in all stores does.
   failed_when: false
   when: postgresql_backup_stores | length > 0
-  register: __postgresql_copies
+  register: __postgresql_backup_health
 
 - name: Require a backup for rollback
   ansible.builtin.assert:
@@ -27,7 +27,7 @@
     quiet: true
   vars:
     __postgresql_reasons: >-
-      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_copies', 'no_way_back']) | select('defined') | select | list }}
+      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_backup_health', 'no_way_back']) | select('defined') | select | list }}
   when: postgresql_backup_stores | length > 0
   run_once: true
 
@@ -49,9 +49,9 @@
         UNION ALL SELECT prepared FROM pg_prepared_xacts) AS open (began)
   changed_when: false
   check_mode: false
-  register: __postgresql_asked
+  register: __postgresql_upgrade_query
   # After an interrupted run, the member that was being upgraded may still be restarting.
-  until: __postgresql_asked is succeeded
+  until: __postgresql_upgrade_query is succeeded
   retries: 40
   delay: 3
 
@@ -64,20 +64,20 @@
     quiet: true
   vars:
     __postgresql_majors: >-
-      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_asked', 'stdout']) | map('split', '|') | map('first') | map('int') | unique | list }}
+      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_upgrade_query', 'stdout']) | map('split', '|') | map('first') | map('int') | unique | list }}
   run_once: true
 
 - name: Check that no long transaction would be aborted
   ansible.builtin.assert:
-    that: __postgresql_open | max <= postgresql_upgrade_longest_transaction | int
+    that: __postgresql_transaction_ages | max <= postgresql_upgrade_longest_transaction | int
     fail_msg: >-
-      a transaction has been open for {{ __postgresql_open | max }} s on {{ dict(__postgresql_open | zip(ansible_play_hosts))[__postgresql_open | max] }};
+      a transaction has been open for {{ __postgresql_transaction_ages | max }} s on {{ dict(__postgresql_transaction_ages | zip(ansible_play_hosts))[__postgresql_transaction_ages | max] }};
       an upgrade would abort it. Wait for it to finish, end it (ROLLBACK PREPARED if it is prepared), or raise postgresql_upgrade_longest_transaction
       ({{ postgresql_upgrade_longest_transaction }})
     quiet: true
   vars:
-    __postgresql_open: >-
-      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_asked', 'stdout']) | map('split', '|') | map('last') | map('int') | list }}
+    __postgresql_transaction_ages: >-
+      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_upgrade_query', 'stdout']) | map('split', '|') | map('last') | map('int') | list }}
   run_once: true
 
 - name: Run the rolling upgrade
@@ -91,12 +91,12 @@
     - name: Download the pending package upgrades
       holdfast.platform.upgrade:
         state: fetched
-      register: __postgresql_due
+      register: __postgresql_pending_upgrades
 
     - name: Upgrade the replicas, then the leader
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: upgraded.yml
       vars:
-        upgraded_leads: "{{ __postgresql_due.leads }}"
+        upgraded_leads: "{{ __postgresql_pending_upgrades.leads }}"
         upgraded_members: "{{ postgresql_members | map(attribute='name') }}"

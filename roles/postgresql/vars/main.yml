@@ -161,11 +161,11 @@ __postgresql_server_login:
 
 # The secrets whose rotation is in the current phase, and the subset that the members use internally.
 __postgresql_rotating: "{{ lookup('holdfast.platform.rotating', 'postgresql', postgresql_rotation_phase) }}"
-__postgresql_rotating_own: "{{ __postgresql_rotating | intersect(__postgresql_logins | map(attribute='secret')) }}"
-__postgresql_rotating_copies: "{{ __postgresql_rotating | intersect(['postgresql/backup']) }}"
+__postgresql_rotating_internal: "{{ __postgresql_rotating | intersect(__postgresql_logins | map(attribute='secret')) }}"
+__postgresql_rotating_backup: "{{ __postgresql_rotating | intersect(['postgresql/backup']) }}"
 
 # Whether this phase changes files: certificates and trusted roots (for a CA rotation or certificate renewal), or backup store keys.
-__postgresql_follows: >-
+__postgresql_rotation_changes_files: >-
   {{ (postgresql_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', postgresql_rotation_phase)
             + lookup('holdfast.platform.backup_rotation', postgresql_rotation_phase, 'postgresql').secrets) | length > 0)
@@ -209,18 +209,18 @@ __postgresql_files:
 
 # A drill needs only PostgreSQL, pgBackRest, access to the backup stores, and its own data directory.
 __postgresql_drill_data: "/var/lib/postgresql/{{ postgresql_version }}/drill"
-__postgresql_drill_none: "{{ dict((__postgresql_files | combine(__postgresql_backup_settings)).keys() | product([{'when': false}])) }}"
+__postgresql_drill_disabled_files: "{{ dict((__postgresql_files | combine(__postgresql_backup_settings)).keys() | product([{'when': false}])) }}"
 __postgresql_drill_files:
   /etc/pgbackrest/pgbackrest.conf: "{{ __postgresql_backup_file | combine({'template': '_pgbackrest.conf.j2'}) }}"
   /etc/pgbackrest/id_ed25519: "{{ __postgresql_backup_file }}"
   /etc/pgbackrest/known_hosts: "{{ __postgresql_backup_file }}"
 
 # The drill host is not in the group whose variables define the cluster's contents, so use the variables of any member.
-__postgresql_drill_of: "{{ hostvars[postgresql_members | map(attribute='name') | select('in', hostvars) | first] }}"
+__postgresql_drill_member_vars: "{{ hostvars[postgresql_members | map(attribute='name') | select('in', hostvars) | first] }}"
 
 # The cluster's current roles, and those that must be able to log in with a password.
 __postgresql_drill_accounts: >-
-  {{ lookup('holdfast.platform.postgresql_roles', __postgresql_drill_of.postgresql_roles | default({}) | combine(__postgresql_roles)) }}
+  {{ lookup('holdfast.platform.postgresql_roles', __postgresql_drill_member_vars.postgresql_roles | default({}) | combine(__postgresql_roles)) }}
 __postgresql_drill_secret: >-
   {{ __postgresql_drill_accounts | dict2items | selectattr('value.password', 'defined')
   | rejectattr('value.password', 'match', 'SCRAM-SHA-256[$]') }}

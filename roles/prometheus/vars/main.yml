@@ -33,8 +33,8 @@ __prometheus_files:
     {mode: "0600", unit: null, effect: none, content: "{{ lookup('ansible.builtin.template', __prometheus_common ~ 'client.yml.j2') }}"}
 
 # The CA that verifies the site's servers, and the client certificate that Prometheus presents to them.
-__prometheus_tls: "{{ {'ca_file': __prometheus_pki ~ '/ca.crt'} | combine(__prometheus_shown) }}"
-__prometheus_shown: {cert_file: "{{ __prometheus_pki }}/prometheus.crt", key_file: "{{ __prometheus_pki }}/prometheus.key"}
+__prometheus_tls: "{{ {'ca_file': __prometheus_pki ~ '/ca.crt'} | combine(__prometheus_client_cert) }}"
+__prometheus_client_cert: {cert_file: "{{ __prometheus_pki }}/prometheus.crt", key_file: "{{ __prometheus_pki }}/prometheus.key"}
 __prometheus_pem: "-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----"      # a CA secret also contains the private key
 
 # The site's own Alertmanagers and their credentials.
@@ -47,7 +47,7 @@ __prometheus_alertmanager_password: "{{ lookup('holdfast.platform.secret', 'aler
 __prometheus_probes: "{{ lookup('holdfast.platform.probes') }}"
 
 # The host names of each job.
-__prometheus_wanted: >-
+__prometheus_expected_targets: >-
   {{ dict(prometheus_jobs | map(attribute='job') | zip(prometheus_jobs | map(attribute='hosts') | map('map', attribute='name') | map('list'))) }}
 
 __prometheus_stopped: "{{ 'start ' ~ __prometheus_unit in __prometheus_pending.steps | default([]) }}"

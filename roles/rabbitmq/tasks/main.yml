@@ -40,8 +40,8 @@
       register: __rabbitmq_member
 
     - name: Bootstrap the cluster
-      ansible.builtin.include_tasks: main/form.yml
-      when: __rabbitmq_member.standing in ['unformed', 'founding'] and (__rabbitmq_member.asked or __rabbitmq_elsewhere | length == 0)
+      ansible.builtin.include_tasks: main/bootstrap.yml
+      when: __rabbitmq_member.standing in ['unformed', 'founding'] and (__rabbitmq_member.asked or __rabbitmq_bootstrap_blockers | length == 0)
 
     # This precedes any restart, because the guard refuses while a member is missing.
     - name: Add the new members

@@ -32,11 +32,11 @@
   module_defaults:
     holdfast.platform.rabbitmq_member: "{{ __rabbitmq_access }}"
   run_once: true
-  register: __rabbitmq_left
+  register: __rabbitmq_removal
 
 - name: Check that the member name is known
   ansible.builtin.assert:
-    that: __rabbitmq_left.changed or rabbitmq_remove_member in __rabbitmq_nodes
+    that: __rabbitmq_removal.changed or rabbitmq_remove_member in __rabbitmq_nodes
     fail_msg: >-
       rabbitmq_remove_member is {{ rabbitmq_remove_member }}, which is in neither the inventory nor the cluster; nothing was changed. Known members:
       {{ __rabbitmq_nodes | sort | join(', ') }}
@@ -53,5 +53,5 @@
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ rabbitmq_remove_member }}"
-      members: "{{ __rabbitmq_left.members | join(', ') }}"
+      members: "{{ __rabbitmq_removal.members | join(', ') }}"
   run_once: true

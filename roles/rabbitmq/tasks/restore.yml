@@ -7,11 +7,11 @@
     copy: "{{ rabbitmq_restore_time }}"
   run_once: true
   any_errors_fatal: true
-  register: __rabbitmq_chosen
+  register: __rabbitmq_selected
 
 - name: Record the start time
   ansible.builtin.set_fact:
-    __rabbitmq_begin: "{{ now(utc=true).timestamp() }}"
+    __rabbitmq_start_time: "{{ now(utc=true).timestamp() }}"
   run_once: true
 
 - name: Deploy the cluster before the restore
@@ -22,7 +22,7 @@
 - name: Restore the definitions from the backup
   holdfast.platform.rabbitmq_restore:
     settings: "{{ __rabbitmq_backup }}/settings.json"
-    copy: "{{ __rabbitmq_chosen.chosen }}"
+    copy: "{{ __rabbitmq_selected.chosen }}"
   module_defaults:
     holdfast.platform.rabbitmq_restore: "{{ __rabbitmq_access }}"
   run_once: true
@@ -45,10 +45,10 @@
 - name: Record the restore statistics
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      copy: "{{ __rabbitmq_chosen.chosen.id[:8] }}"
-      repository: "{{ __rabbitmq_chosen.chosen.repository }}"
-      rpo_seconds: "{{ (__rabbitmq_begin | float - __rabbitmq_chosen.chosen.time) | round(1) }}"
-      seconds: "{{ (now(utc=true).timestamp() - __rabbitmq_begin | float) | round(1) }}"
+      copy: "{{ __rabbitmq_selected.chosen.id[:8] }}"
+      repository: "{{ __rabbitmq_selected.chosen.repository }}"
+      rpo_seconds: "{{ (__rabbitmq_start_time | float - __rabbitmq_selected.chosen.time) | round(1) }}"
+      seconds: "{{ (now(utc=true).timestamp() - __rabbitmq_start_time | float) | round(1) }}"
       came_back: "{{ __rabbitmq_restored.steps | length }}"
       differs: "{{ __rabbitmq_restored.differs | length }}"
       omitted: "{{ __rabbitmq_restored.omitted | length }}"

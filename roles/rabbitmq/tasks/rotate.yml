@@ -16,7 +16,7 @@
 
 - name: Apply changes to the site CA, the backup store keys and the cookie
   ansible.builtin.include_tasks: main.yml
-  when: __rabbitmq_follows
+  when: __rabbitmq_rotation_changes_files
 
 - name: Reconcile the users with the current and new passwords
   holdfast.platform.rabbitmq_state:
@@ -56,14 +56,14 @@
 
 - name: Wait until the old users have no connections
   holdfast.platform.rabbitmq_clients:
-    users: "{{ __rabbitmq_leaving }}"
+    users: "{{ __rabbitmq_retiring_users }}"
     timeout: "{{ rabbitmq_rotation_drain | holdfast.platform.typed('rabbitmq_rotation_drain') }}"
   module_defaults:
     holdfast.platform.rabbitmq_clients: "{{ __rabbitmq_access }}"
-  when: __rabbitmq_leaving | length > 0
+  when: __rabbitmq_retiring_users | length > 0
   run_once: true
   vars:
-    __rabbitmq_leaving: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users, drained=true) }}"
+    __rabbitmq_retiring_users: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users, drained=true) }}"
 
 - name: Verify that the old administrator password is rejected
   holdfast.platform.credentials:

@@ -11,15 +11,15 @@
       guard: "{{ __rabbitmq_guard }}"
       stops: true # Erlang loads modules from disk when it first needs them
   vars:
-    __rabbitmq_dues: "{{ ansible_play_hosts | map('extract', hostvars, '__rabbitmq_due') | selectattr('packages', 'defined') }}"
-    __rabbitmq_newer: "{{ __rabbitmq_dues | map(attribute='packages') | flatten }}"
+    __rabbitmq_all_pending: "{{ ansible_play_hosts | map('extract', hostvars, '__rabbitmq_pending') | selectattr('packages', 'defined') }}"
+    __rabbitmq_newer: "{{ __rabbitmq_all_pending | map(attribute='packages') | flatten }}"
   block:
     # This comes first, because it refuses an unsupported upgrade path.
     - name: Download the pending packages
       holdfast.platform.upgrade:
         state: fetched
       any_errors_fatal: true # otherwise the other members would continue, leaving the cluster with mixed versions
-      register: __rabbitmq_due
+      register: __rabbitmq_pending
 
     - name: Back up the definitions before the upgrade
       ansible.builtin.include_tasks: backup.yml
@@ -37,7 +37,7 @@
         name: holdfast.platform._common
         tasks_from: upgraded.yml
       vars:
-        upgraded_leads: "{{ __rabbitmq_due.leads }}"
+        upgraded_leads: "{{ __rabbitmq_pending.leads }}"
         upgraded_members: "{{ rabbitmq_members | map(attribute='name') }}"
 
     # The package has made the service user the owner of /etc/rabbitmq again.
@@ -51,5 +51,5 @@
     - name: Rebalance the queue leaders
       holdfast.platform.rabbitmq_member:
         state: rebalanced
-      when: rabbitmq_rebalance | bool and __rabbitmq_unit in __rabbitmq_dues | map(attribute='units') | flatten
+      when: rabbitmq_rebalance | bool and __rabbitmq_unit in __rabbitmq_all_pending | map(attribute='units') | flatten
       run_once: true

@@ -16,7 +16,7 @@ __rabbitmq_package_units: >-
 
 __rabbitmq_data: /var/lib/rabbitmq/mnesia
 __rabbitmq_pki: /etc/holdfast/pki/rabbitmq
-__rabbitmq_programs: /usr/local/lib/holdfast/rabbitmq
+__rabbitmq_scripts: /usr/local/lib/holdfast/rabbitmq
 __rabbitmq_backup: /etc/holdfast/backup/rabbitmq
 
 __rabbitmq_files: "{{ __rabbitmq_own_files | combine(__rabbitmq_backup_declared | holdfast.platform.backup_files) }}"
@@ -81,18 +81,18 @@ __rabbitmq_urls: "{{ dict(__rabbitmq_names | zip(rabbitmq_members | holdfast.pla
 
 # The membership state of the members that have no data or an interrupted bootstrap; then all other members, including those outside this run.
 # In check mode, a new host has no certificate to query the other members with, and is assumed to join them.
-__rabbitmq_beginners: >-
+__rabbitmq_unformed: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__rabbitmq_member.standing', 'defined')
   | selectattr('__rabbitmq_member.standing', 'in', ['unformed', 'founding']) }}
-__rabbitmq_standings: >-
-  {{ dict(__rabbitmq_beginners | map(attribute='inventory_hostname') | zip(__rabbitmq_beginners | map(attribute='__rabbitmq_member.standing'))) }}
-__rabbitmq_elsewhere: "{{ __rabbitmq_names | difference(__rabbitmq_standings) }}"
+__rabbitmq_membership_states: >-
+  {{ dict(__rabbitmq_unformed | map(attribute='inventory_hostname') | zip(__rabbitmq_unformed | map(attribute='__rabbitmq_member.standing'))) }}
+__rabbitmq_bootstrap_blockers: "{{ __rabbitmq_names | difference(__rabbitmq_membership_states) }}"
 
 # The members of this run that start without data, and whether any other member has a pending restart.
-__rabbitmq_asked: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('__rabbitmq_member.begins', 'defined') }}"
-__rabbitmq_joining: "{{ __rabbitmq_asked | selectattr('__rabbitmq_member.begins') | map(attribute='inventory_hostname') }}"
+__rabbitmq_checked: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('__rabbitmq_member.begins', 'defined') }}"
+__rabbitmq_joining: "{{ __rabbitmq_checked | selectattr('__rabbitmq_member.begins') | map(attribute='inventory_hostname') }}"
 __rabbitmq_restarting: >-
-  {{ __rabbitmq_asked | rejectattr('__rabbitmq_member.begins') | map(attribute='__rabbitmq_bundle.effects') | map('dict2items') | flatten
+  {{ __rabbitmq_checked | rejectattr('__rabbitmq_member.begins') | map(attribute='__rabbitmq_bundle.effects') | map('dict2items') | flatten
   | selectattr('key', 'equalto', __rabbitmq_unit) | selectattr('value', 'equalto', 'restart') | length > 0 }}
 
 # Default options for every module of this role.
@@ -152,7 +152,7 @@ __rabbitmq_backup_declared:
   title: RabbitMQ
   cluster: "{{ rabbitmq_group }}"
   after: "{{ __rabbitmq_unit }}"
-  produce: ["{{ __rabbitmq_programs }}/snapshot"]
+  produce: ["{{ __rabbitmq_scripts }}/snapshot"]
   environment: {}
   repositories: "{{ rabbitmq_backup_repositories }}"
   passphrase: "{{ rabbitmq_backup_passphrase }}"
@@ -162,7 +162,7 @@ __rabbitmq_backup_declared:
 
 # Whether this phase changes files: certificates and trusted roots (for a site CA rotation, or when due for renewal), backup store keys, or
 # the cookie.
-__rabbitmq_follows: >-
+__rabbitmq_rotation_changes_files: >-
   {{ (rabbitmq_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', rabbitmq_rotation_phase)
             + lookup('holdfast.platform.backup_rotation', rabbitmq_rotation_phase, 'rabbitmq').secrets) | length > 0)

@@ -22,8 +22,8 @@
       register: __redis_member
 
     - name: Bootstrap the cluster
-      ansible.builtin.include_tasks: main/form.yml
-      when: __redis_member.standing == 'unformed' and (__redis_member.asked or __redis_elsewhere | length == 0)
+      ansible.builtin.include_tasks: main/bootstrap.yml
+      when: __redis_member.standing == 'unformed' and (__redis_member.asked or __redis_bootstrap_blockers | length == 0)
 
     - name: Start or restart the member
       holdfast.platform.member:

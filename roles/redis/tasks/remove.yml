@@ -21,7 +21,7 @@
     holdfast.platform.redis_forget: "{{ __redis_cluster_access }}"
   when: not __redis_shards
   run_once: true
-  register: __redis_forgotten
+  register: __redis_sentinel_removal
 
 - name: Remove the member from the other Redis Cluster nodes
   holdfast.platform.redis_shards:
@@ -31,18 +31,18 @@
     holdfast.platform.redis_shards: "{{ __redis_cluster_access }}"
   when: __redis_shards
   run_once: true
-  register: __redis_parted
+  register: __redis_shard_removal
 
 - name: Check that the removed name was a member
   ansible.builtin.assert:
-    that: __redis_left.changed or redis_remove_member in __redis_names
+    that: __redis_removal.changed or redis_remove_member in __redis_names
     fail_msg: >-
       redis_remove_member is {{ redis_remove_member }}, which is unknown to both the inventory and the Sentinels; nothing was changed. Known members:
       {{ __redis_names | sort | join(', ') }}
     quiet: true
   run_once: true
   vars: &left
-    __redis_left: "{{ __redis_parted if __redis_shards else __redis_forgotten }}"
+    __redis_removal: "{{ __redis_shard_removal if __redis_shards else __redis_sentinel_removal }}"
 
 - name: Delete the removed member's data
   ansible.builtin.file:
@@ -55,7 +55,7 @@
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
       member: "{{ redis_remove_member }}"
-      leader: "{{ __redis_left.leader | default(__redis_left.primaries | default({}) | join(', ')) }}"
-      members: "{{ __redis_left.members | join(', ') }}"
+      leader: "{{ __redis_removal.leader | default(__redis_removal.primaries | default({}) | join(', ')) }}"
+      members: "{{ __redis_removal.members | join(', ') }}"
   run_once: true
   vars: *left

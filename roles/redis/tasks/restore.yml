@@ -20,7 +20,7 @@
     copy: "{{ redis_restore_time }}"
   run_once: true
   any_errors_fatal: true
-  register: __redis_chosen
+  register: __redis_selected
 
 # The primary in the Sentinels' files remains the primary after the restore. If no host has such a file, the first member is used.
 - name: Look up the primary that the Sentinels monitor
@@ -32,11 +32,11 @@
   when: not __redis_shards
   run_once: true
   any_errors_fatal: true
-  register: __redis_watched
+  register: __redis_monitored
 
 - name: Record the start time
   ansible.builtin.set_fact:
-    __redis_begin: "{{ now(utc=true).timestamp() }}"
+    __redis_start_time: "{{ now(utc=true).timestamp() }}"
     __redis_token: "{{ now(utc=true).strftime('%Y%m%dT%H%M%S') }}"
   run_once: true
 
@@ -44,10 +44,10 @@
   module_defaults:
     holdfast.platform.redis_restore:
       settings: "{{ __redis_backup }}/settings.json"
-      copy: "{{ __redis_chosen.chosen }}"
+      copy: "{{ __redis_selected.chosen }}"
       data_dir: "{{ __redis_data }}"
       address: "{{ __redis_addresses[inventory_hostname] }}"
-      primary: "{{ __redis_addresses[inventory_hostname if __redis_shards else __redis_watched.candidate] }}"
+      primary: "{{ __redis_addresses[inventory_hostname if __redis_shards else __redis_monitored.candidate] }}"
       token: "{{ __redis_token }}"
       ca: "{{ __redis_access.ca }}"
       user: "{{ __redis_access.user }}"
@@ -94,7 +94,7 @@
 
     - name: Record the start of the outage
       ansible.builtin.set_fact:
-        __redis_outage: "{{ now(utc=true).timestamp() }}"
+        __redis_outage_start: "{{ now(utc=true).timestamp() }}"
       run_once: true
 
     - name: Swap the data of all members
@@ -130,11 +130,11 @@
 - name: Record the restore in the audit log
   ansible.builtin.set_fact:
     recorded_figures: # noqa: var-naming[no-role-prefix]
-      copy: "{{ __redis_chosen.chosen.id[:8] }}"
-      repository: "{{ __redis_chosen.chosen.repository }}"
-      rpo_seconds: "{{ (__redis_outage | float - __redis_chosen.chosen.time) | round(1) }}"
-      seconds: "{{ (now(utc=true).timestamp() - __redis_begin | float) | round(1) }}"
-      outage_seconds: "{{ (now(utc=true).timestamp() - __redis_outage | float) | round(1) }}"
+      copy: "{{ __redis_selected.chosen.id[:8] }}"
+      repository: "{{ __redis_selected.chosen.repository }}"
+      rpo_seconds: "{{ (__redis_outage_start | float - __redis_selected.chosen.time) | round(1) }}"
+      seconds: "{{ (now(utc=true).timestamp() - __redis_start_time | float) | round(1) }}"
+      outage_seconds: "{{ (now(utc=true).timestamp() - __redis_outage_start | float) | round(1) }}"
       keys: "{{ ansible_play_hosts | map('extract', hostvars, ['__redis_prepared', 'count']) | select('defined') | sum }}"
       bytes: "{{ __redis_planned.figures.bytes | default('') }}"
   run_once: true

@@ -10,7 +10,7 @@
 
 - name: Apply CA and backup store key changes
   ansible.builtin.include_tasks: main.yml
-  when: __redis_follows
+  when: __redis_needs_deploy
 
 - name: Switch the members to the new passwords
   ansible.builtin.import_tasks: main/configure.yml
@@ -22,7 +22,7 @@
     units: ["{{ __redis_exporter }}"]
     effects: "{{ __redis_bundle.effects | dict2items | selectattr('key', 'equalto', __redis_exporter) | items2dict }}"
     bundles: [redis]
-  when: "__redis_exported and 'redis/metrics' in __redis_rotating and redis_rotation_phase == 'switched'"
+  when: "__redis_exporter_enabled and 'redis/metrics' in __redis_rotating and redis_rotation_phase == 'switched'"
 
 - name: Enable both the current and the new Redis passwords
   holdfast.platform.redis_state:
@@ -46,19 +46,19 @@
     credentials: "{{ __redis_new }}"
   when: __redis_new | length > 0
   vars:
-    __redis_new: "{{ lookup('holdfast.platform.credentials', __redis_own_credentials, phase='verified', version='next') }}"
+    __redis_new: "{{ lookup('holdfast.platform.credentials', __redis_internal_credentials, phase='verified', version='next') }}"
 
 # Redis reports a connection's age but not its password. Connections opened before the applications were updated used the old one.
 - name: Wait until the old connections are closed
   holdfast.platform.redis_clients:
-    since: "{{ __redis_leaving }}"
+    since: "{{ __redis_cutoff_times }}"
     timeout: "{{ redis_rotation_drain }}"
   module_defaults:
     holdfast.platform.redis_clients: "{{ __redis_cluster_access }}"
-  when: __redis_leaving | length > 0
+  when: __redis_cutoff_times | length > 0
   run_once: true
   vars:
-    __redis_leaving: "{{ lookup('holdfast.platform.redis_users', redis_users, drained=true) }}"
+    __redis_cutoff_times: "{{ lookup('holdfast.platform.redis_users', redis_users, drained=true) }}"
 
 - name: Verify that the old internal passwords are rejected
   holdfast.platform.credentials:
@@ -66,4 +66,4 @@
     credentials: "{{ __redis_old }}"
   when: __redis_old | length > 0
   vars:
-    __redis_old: "{{ lookup('holdfast.platform.credentials', __redis_own_credentials, phase='retired', version='retired') }}"
+    __redis_old: "{{ lookup('holdfast.platform.credentials', __redis_internal_credentials, phase='retired', version='retired') }}"

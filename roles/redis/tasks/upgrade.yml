@@ -18,21 +18,21 @@
       holdfast.platform.upgrade:
         state: fetched
       any_errors_fatal: true # otherwise the other members would continue, and the cluster would run two versions
-      register: __redis_due
+      register: __redis_pending
 
     # An older version cannot read the data files of a newer one, so the only rollback is a restore.
     - name: Back up the cluster before the upgrade
       ansible.builtin.include_tasks: backup.yml
       when: [__redis_backups, __redis_newer | length > 0]
       vars:
-        __redis_newer: "{{ ansible_play_hosts | map('extract', hostvars, ['__redis_due', 'packages']) | select('defined') | flatten }}"
+        __redis_newer: "{{ ansible_play_hosts | map('extract', hostvars, ['__redis_pending', 'packages']) | select('defined') | flatten }}"
 
     - name: Upgrade the replicas, then the primary
       ansible.builtin.import_role:
         name: holdfast.platform._common
         tasks_from: upgraded.yml
       vars:
-        upgraded_leads: "{{ __redis_due.leads }}"
+        upgraded_leads: "{{ __redis_pending.leads }}"
         upgraded_members: "{{ redis_members | map(attribute='name') }}"
 
 - name: Rebalance the primaries across zones

@@ -3,16 +3,16 @@
 __redis_shards: "{{ redis_topology == 'cluster' }}"
 __redis_packages: >-
   {{ ['redis-server', 'restic', 'openssh-client'] + ([] if __redis_shards else ['redis-sentinel'])
-  + (['prometheus-redis-exporter'] if __redis_exported else []) }}
+  + (['prometheus-redis-exporter'] if __redis_exporter_enabled else []) }}
 __redis_unit: redis-server.service
 __redis_sentinel_unit: redis-sentinel.service
 __redis_exporter: prometheus-redis-exporter.service
-__redis_exported: "{{ lookup('holdfast.platform.sources', 'redis', 'metrics') | length > 0 }}"
+__redis_exporter_enabled: "{{ lookup('holdfast.platform.sources', 'redis', 'metrics') | length > 0 }}"
 __redis_backup_timer: holdfast-backup-redis.timer
 __redis_backups: "{{ redis_backup_repositories | length > 0 }}"
 __redis_units: >-
   {{ [__redis_unit] + ([] if __redis_shards else [__redis_sentinel_unit]) + ([__redis_backup_timer] if __redis_backups else [])
-  + ([__redis_exporter] if __redis_exported else []) }}
+  + ([__redis_exporter] if __redis_exporter_enabled else []) }}
 
 # The unit that each package affects. The binaries are in redis-tools.
 __redis_package_units: >-
@@ -24,7 +24,7 @@ __redis_package_units: >-
 __redis_data: /var/lib/redis/holdfast
 __redis_sentinel_data: /var/lib/redis/sentinel
 __redis_pki: /etc/holdfast/pki/redis
-__redis_programs: /usr/local/lib/holdfast/redis
+__redis_scripts: /usr/local/lib/holdfast/redis
 __redis_backup: /etc/holdfast/backup/redis
 __redis_sources: "{{ role_path }}/../../plugins/module_utils"
 __redis_interpreter: "#!/usr/bin/python3\n"
@@ -42,8 +42,8 @@ __redis_own_files:
   /etc/systemd/system/redis-server.service.d/*: {unit: null, effect: none}
   /etc/systemd/system/redis-sentinel.service.d/*: {unit: null, effect: none, when: "{{ not __redis_shards }}"}
   /etc/holdfast/redis/cli.env: {mode: "0600", effect: none}
-  /etc/holdfast/redis/exporter.env: {mode: "0600", unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exported }}"}
-  /etc/systemd/system/prometheus-redis-exporter.service.d/*: {unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exported }}"}
+  /etc/holdfast/redis/exporter.env: {mode: "0600", unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exporter_enabled }}"}
+  /etc/systemd/system/prometheus-redis-exporter.service.d/*: {unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exporter_enabled }}"}
   /usr/local/lib/holdfast/redis/*: {mode: "0755", effect: none}
   # The scripts are the collection's own source files, so the tested code is the deployed code.
   /usr/local/lib/holdfast/redis/snapshot:
@@ -125,12 +125,12 @@ __redis_running: >-
       'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': 1,
       'repl-timeout': 60, 'repl-backlog-size': '16mb', 'tcp-keepalive': 60, 'replica-read-only': 'yes'}
   | combine(redis_settings | holdfast.platform.unreserved('redis_settings', __redis_reserved))
-  | combine(__redis_replicating, __redis_shards_running if __redis_shards else {}) }}
-__redis_replicating: {replica-announce-ip: "{{ __redis_self.address }}", masteruser: replica, masterauth: "{{ redis_replica_password }}"}
+  | combine(__redis_replication_settings, __redis_shards_running if __redis_shards else {}) }}
+__redis_replication_settings: {replica-announce-ip: "{{ __redis_self.address }}", masteruser: replica, masterauth: "{{ redis_replica_password }}"}
 
 # Settings that a site cannot override.
 __redis_reserved: >-
-  {{ __redis_static | combine(__redis_replicating, __redis_shards_static | combine(__redis_shards_running) if __redis_shards else {}) }}
+  {{ __redis_static | combine(__redis_replication_settings, __redis_shards_static | combine(__redis_shards_running) if __redis_shards else {}) }}
 
 __redis_static_settings: >-
   {{ redis_settings | dict2items | selectattr('key', 'in', __redis_immutable) | items2dict
@@ -146,7 +146,7 @@ __redis_adopted: >-
   | map('regex_replace', '/redis$', '') }}
 
 # Members that have data or are not part of this run. In check mode, a new host has no certificate to query them; a real run would join them.
-__redis_elsewhere: >-
+__redis_bootstrap_blockers: >-
   {{ __redis_names | difference(ansible_play_hosts | map('extract', hostvars) | selectattr('__redis_member.standing', 'defined')
   | selectattr('__redis_member.standing', 'equalto', 'unformed') | map(attribute='inventory_hostname')) }}
 
@@ -178,7 +178,7 @@ __redis_member_access: >-
 
 # All users with their currently valid passwords. For replica and Sentinel permissions, see redis.io, ACL rules for Sentinel and Replicas.
 __redis_accounts: >-
-  {{ lookup('holdfast.platform.redis_users', redis_users | combine(__redis_own_users, __redis_exporter_user if __redis_exported else {})) }}
+  {{ lookup('holdfast.platform.redis_users', redis_users | combine(__redis_internal_users, __redis_exporter_user if __redis_exporter_enabled else {})) }}
 # The exporter cannot read keys or settings, which include passwords.
 __redis_exporter_user:
   holdfast-metrics:
@@ -187,7 +187,7 @@ __redis_exporter_user:
     channels: []
     commands: [+ping, +info, +client|setname, +slowlog|len, +slowlog|get, +latency|latest, +latency|histogram, +cluster|info]
     discovery: []
-__redis_own_users:
+__redis_internal_users:
   holdfast:
     secret: redis/admin
     keys: ["*"]
@@ -221,9 +221,9 @@ __redis_own_users:
 
 # The secrets whose rotation is in the current phase, and the credentials that the members use internally.
 __redis_rotating: "{{ lookup('holdfast.platform.rotating', 'redis', redis_rotation_phase) }}"
-__redis_own_credentials: >-
+__redis_internal_credentials: >-
   {{ [{'secret': 'redis/admin', 'user': 'holdfast'}, {'secret': 'redis/replica', 'user': 'replica'}, {'secret': 'redis/sentinel', 'user': 'sentinel'}]
-  + ([{'secret': 'redis/metrics', 'user': 'holdfast-metrics'}] if __redis_exported else []) }}
+  + ([{'secret': 'redis/metrics', 'user': 'holdfast-metrics'}] if __redis_exporter_enabled else []) }}
 
 # The guard queries the members and Sentinels to decide whether a member can stop. The cluster lock is in etcd.
 __redis_certificate:
@@ -250,7 +250,7 @@ __redis_backup_declared:
   title: Redis
   cluster: "{{ redis_cluster_name }}-{{ redis_group }}"
   after: "{{ __redis_unit }}"
-  produce: ["{{ __redis_programs }}/snapshot"]
+  produce: ["{{ __redis_scripts }}/snapshot"]
   environment: {}
   repositories: "{{ redis_backup_repositories }}"
   passphrase: "{{ redis_backup_passphrase }}"
@@ -259,7 +259,7 @@ __redis_backup_declared:
   keep: "{{ redis_backup_keep | holdfast.platform.typed('redis_backup_keep') }}"
 
 # Whether this phase changes files: certificates and trusted roots (for a site CA rotation or due renewals), or backup store keys.
-__redis_follows: >-
+__redis_needs_deploy: >-
   {{ (redis_rotation_phase in ['added', 'switched', 'retired']
        and (lookup('holdfast.platform.rotating', 'pki', redis_rotation_phase)
             + lookup('holdfast.platform.backup_rotation', redis_rotation_phase, 'redis').secrets) | length > 0)

@@ -52,7 +52,7 @@ class Service(ABC):
         """Return the current leader's host. Raises LabError if no member reports one."""
 
     @abstractmethod
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         """Return why the service is not fully in sync, or an empty string if it is."""
 
     @abstractmethod
@@ -63,7 +63,7 @@ class Service(ABC):
         """Deploy an application in all zones and return the URL to probe during a fault; empty if there is none."""
         return ""
 
-    def figures(self) -> Mapping[str, Any]:
+    def cluster_state(self) -> Mapping[str, Any]:
         """Return extra state to record with a result, such as the current leaders."""
         return {"leader": self.leader()}
 

@@ -20,7 +20,7 @@ from tests.lab.machine import LabError
 #: The limits that Holdfast guarantees for a zone loss.
 ZONE = Limits(gap=5.0)
 #: Queries the local server. Standard input: the API path and the token.
-ASK = """
+QUERY_SCRIPT = """
 import json, ssl, sys, urllib.request
 path, token = json.load(sys.stdin)
 request = urllib.request.Request(f"https://127.0.0.1:8501/v1/{path}", headers={"X-Consul-Token": token})
@@ -49,7 +49,7 @@ class Consul(Service):
 
     def api(self, host: str, path: str) -> Any:
         """Query a server with the management token. Return None if it is unreachable or the object does not exist."""
-        command = f"python3 -c {shlex.quote(ASK)} 2>/dev/null"
+        command = f"python3 -c {shlex.quote(QUERY_SCRIPT)} 2>/dev/null"
         return json.loads(self.lab.run(host, command, json.dumps([path, self._token]), check=False) or "null")
 
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - the client needs only Python
@@ -69,7 +69,7 @@ class Consul(Service):
                 return matching[0]
         raise LabError("no server reports a leader")
 
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         for host in self.members:
             if not self.api(host, "status/leader"):
                 return f"{host} has no leader"
@@ -97,8 +97,8 @@ class FullDisk(faults.FullDisk):
 
 SERVICE = Consul
 Consul.faults = {
-    **faults.of_zones(ZONE),
-    **faults.of_server("consul", ZONE),
+    **faults.zone_faults(ZONE),
+    **faults.server_faults("consul", ZONE),
     "power-loss": faults.PowerLoss,
     "full-disk": FullDisk,
     "controller-restart": ControllerRestart,

@@ -22,7 +22,7 @@ from tests.waiting import eventually
 #: The guaranteed limits for a zone failure.
 ZONE = Limits(gap=15.0)
 #: Sends a request to a member, and prints the status and response. Standard input: URL, user, password, method, body.
-ASK = """
+REQUEST_SCRIPT = """
 import base64, json, ssl, sys, urllib.error, urllib.request
 url, user, password, method, body = json.load(sys.stdin)
 tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
@@ -57,7 +57,7 @@ class Elasticsearch(Service):
     @cached_property
     def admin(self) -> tuple[str, str]:
         """The administrator's user and password, cached on first use."""
-        user = self.lab.evaluated("lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast')")
+        user = self.lab.evaluate("lookup('holdfast.platform.user', 'elasticsearch/admin', 'holdfast')")
         return str(user), self.lab.secret("elasticsearch/admin")
 
     def request(self, source: str, host: str, login: tuple[str, str], path: str, **given: object) -> tuple[int, Any]:
@@ -67,7 +67,7 @@ class Elasticsearch(Service):
         """
         arguments = [given.get("method", "GET"), given.get("body")]
         stdin = json.dumps([f"https://{self.lab.address(host)}:9200{path}", *login, *arguments])
-        status, response = json.loads(self.lab.run(source, f"python3 -c {shlex.quote(ASK)}", stdin))
+        status, response = json.loads(self.lab.run(source, f"python3 -c {shlex.quote(REQUEST_SCRIPT)}", stdin))
         return status, response
 
     def api(self, host: str, path: str, method: str = "GET", body: object = None) -> Any:
@@ -103,7 +103,7 @@ class Elasticsearch(Service):
                 return str(rows[0]["node"])
         raise LabError("no member reports a master")
 
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         for host in self.members:
             health = self.api(host, "/_cluster/health?timeout=5s")
             if health is None:
@@ -158,13 +158,13 @@ class FloodStage(faults.FullDisk):
             self.victims[0],
             f"data={self.data}; {fill}; fallocate -l $((${{free%K}} - ${{size%K}} * 3 / 100))K $data/filler",
         )
-        eventually(lambda: "full" in self.service.trouble(), 120, "indices are read-only")
+        eventually(lambda: "full" in self.service.sync_problem(), 120, "indices are read-only")
 
 
 SERVICE = Elasticsearch
 Elasticsearch.faults = {
-    **faults.of_zones(ZONE),
-    **faults.of_server("elasticsearch", ZONE),
+    **faults.zone_faults(ZONE),
+    **faults.server_faults("elasticsearch", ZONE),
     "flood-stage": FloodStage,
     "controller-restart": ControllerRestart,
 }

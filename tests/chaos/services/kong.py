@@ -18,4 +18,4 @@ class Kong(Nginx):
 
 
 SERVICE = Kong
-Kong.faults = {**faults.of_zones(ZONE), **faults.of_server("kong", ZONE, kill="systemctl kill -s KILL kong")}
+Kong.faults = {**faults.zone_faults(ZONE), **faults.server_faults("kong", ZONE, kill="systemctl kill -s KILL kong")}

@@ -26,7 +26,7 @@ PKI = "/etc/kubernetes/pki/etcd"
 #: Allowed cost of a zone failure (requirements, row K2): an etcd election plus the load balancer's detection time.
 ZONE = Limits(gap=5.0)
 APPLICATION = Path(__file__).with_name("kubernetes_application.yml")
-GROUND = f"""
+BASE_MANIFESTS = f"""
 apiVersion: v1
 kind: Namespace
 metadata: {{name: {NAMESPACE}}}
@@ -72,7 +72,7 @@ class Kubernetes(Service):
         raise LabError(f"no control plane node responds: kubectl {command}")
 
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - every node has a balancer
-        self.kubectl("apply -f - >/dev/null", GROUND)
+        self.kubectl("apply -f - >/dev/null", BASE_MANIFESTS)
         return {
             "run": run,
             "host": "127.0.0.1",
@@ -86,19 +86,21 @@ class Kubernetes(Service):
     def application(self) -> str:
         container = "{.spec.template.spec.containers[0].image}"
         image = self.kubectl(f"-n kube-system get deployment coredns -o jsonpath='{container}'")
-        self.kubectl("apply -f - >/dev/null", GROUND + APPLICATION.read_text(encoding="utf-8").replace("IMAGE", image))
+        self.kubectl(
+            "apply -f - >/dev/null", BASE_MANIFESTS + APPLICATION.read_text(encoding="utf-8").replace("IMAGE", image)
+        )
         zones = {self.lab.containers[host].labels["holdfast.zone"] for host in self.members}
 
         def is_spread() -> bool:
             slices = self.kubectl(f"-n {NAMESPACE} get endpointslices -l kubernetes.io/service-name=web -o json")
             rollout = self.kubectl(f"-n {NAMESPACE} rollout status deployment web --watch=false")
-            return "successfully rolled out" in rollout and served(json.loads(slices)["items"]) == zones
+            return "successfully rolled out" in rollout and served_zones(json.loads(slices)["items"]) == zones
 
         eventually(is_spread, 240, "each zone has an application pod that serves its requests")
         address = self.kubectl(f"-n {NAMESPACE} get service web -o jsonpath='{{.spec.clusterIP}}'")
         return f"http://{address}/health"
 
-    def servers(self) -> set[str]:
+    def api_server_versions(self) -> set[str]:
         """Return the API server versions from the manifests, skipping any manifest that is being replaced."""
         image = "grep -o 'kube-apiserver:v.*' /etc/kubernetes/manifests/kube-apiserver.yaml"
         images = [self.lab.run(host, image, check=False) for host in self.members]
@@ -123,7 +125,7 @@ class Kubernetes(Service):
                 return host
         raise LabError("etcd has no leader")
 
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         responding = self.etcd()
         if missing := sorted(set(self.members) - set(responding)):
             return f"etcd does not respond on {', '.join(missing)}"
@@ -149,10 +151,10 @@ class Kubernetes(Service):
 
 def not_ready(nodes: Sequence[Mapping[str, Any]]) -> list[str]:
     """Names of nodes that are not ready."""
-    return sorted(node["metadata"]["name"] for node in nodes if kube.unready(node))
+    return sorted(node["metadata"]["name"] for node in nodes if kube.not_ready_reason(node))
 
 
-def served(slices: Sequence[Mapping[str, Any]]) -> set[str]:
+def served_zones(slices: Sequence[Mapping[str, Any]]) -> set[str]:
     """Return the zones whose requests go to a ready local pod, according to a Service's EndpointSlices."""
     endpoints = [endpoint for endpoint_slice in slices for endpoint in endpoint_slice.get("endpoints") or ()]
     ready = [endpoint for endpoint in endpoints if endpoint["conditions"].get("ready")]
@@ -177,7 +179,7 @@ class _ControllerKilled(faults.ControllerKilled):
     service: Kubernetes
     limits = Limits(gap=ZONE.gap, in_sync=None)
 
-    def ripe(self) -> bool:
+    def is_midway(self) -> bool:
         time.sleep(0.5)  # limits the load that polling puts on the machine
         return self.halfway()
 
@@ -191,8 +193,8 @@ class ControllerKilledJoin(_ControllerKilled):
     what = "a control plane node is replaced by an empty host, and the controller is killed during the join"
     playbook = "playbooks/site.yml"
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.victims = self.others()[:1]
         self.zones = {self.zone(self.victims[0])}
 
@@ -208,20 +210,20 @@ class ControllerKilledUpgrade(_ControllerKilled):
     what = "the controller is killed when only some API servers are upgraded"
     playbook = "playbooks/upgrade.yml"
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.options = ["--tags", "kubernetes"]
-        target = "v" + self.lab.evaluated("lookup('holdfast.platform.artifact', 'kubernetes')")
-        if self.service.servers() == {target}:
+        target = "v" + self.lab.evaluate("lookup('holdfast.platform.artifact', 'kubernetes')")
+        if self.service.api_server_versions() == {target}:
             raise Skipped(f"the cluster already runs {target}, the version in the lock file")
 
     def halfway(self) -> bool:
-        return len(self.service.servers()) > 1
+        return len(self.service.api_server_versions()) > 1
 
 
 SERVICE = Kubernetes
 Kubernetes.faults = {
-    **faults.of_zones(ZONE),
+    **faults.zone_faults(ZONE),
     "kill-etcd": KillEtcd,
     "kill-api-server": KillApiServer,
     "controller-join": ControllerKilledJoin,

@@ -16,7 +16,7 @@ from typing import Any
 CREATED = 201
 
 
-class AnsweredError(Exception):
+class ApiStatusError(Exception):
     """The API returned a status other than 201 Created."""
 
     def __init__(self, status: int, text: str) -> None:
@@ -47,11 +47,11 @@ class Client:
         response = self.connection.getresponse()
         text = response.read().decode(errors="replace")
         if response.status != CREATED:
-            raise AnsweredError(response.status, text)
+            raise ApiStatusError(response.status, text)
 
     def refused(self, error: Exception) -> bool:
         """Return whether the API definitely rejected the write before it reached etcd (4xx, except 408 and 409)."""
-        return isinstance(error, AnsweredError) and 400 <= error.status < 500 and error.status not in (408, 409)
+        return isinstance(error, ApiStatusError) and 400 <= error.status < 500 and error.status not in (408, 409)
 
     def close(self) -> None:
         """Close the connection without raising."""

@@ -34,13 +34,13 @@ class Logs(elasticsearch.Elasticsearch):
 
         def is_stable() -> bool:
             nonlocal numbers
-            before, numbers = numbers, self._told(run)
+            before, numbers = numbers, self._stored_numbers(run)
             return len(numbers) == len(before) > 0
 
         eventually(is_stable, 600, "all log records have arrived", pause=10)
         return {"the store": numbers}
 
-    def _told(self, run: str) -> list[int]:
+    def _stored_numbers(self, run: str) -> list[int]:
         """Return the number of every stored record, including duplicates."""
         self.api(self.members[0], f"{INDICES}/_refresh", "POST")
         numbers: list[int] = []
@@ -66,7 +66,7 @@ class StoreDown(faults.Fault):
     hold = 600.0
     hold_most = 600.0
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         self.victims = list(self.service.members)
 
     def inject(self) -> None:
@@ -80,7 +80,7 @@ class StoreDown(faults.Fault):
 
 
 #: The journal accepts records regardless of failures elsewhere.
-ANYWHERE = Limits(gap=5.0)
+JOURNAL_LIMITS = Limits(gap=5.0)
 
 SERVICE = Logs
-Logs.faults = {**faults.of_zones(ANYWHERE), "store-down": StoreDown, "flood-stage": elasticsearch.FloodStage}
+Logs.faults = {**faults.zone_faults(JOURNAL_LIMITS), "store-down": StoreDown, "flood-stage": elasticsearch.FloodStage}

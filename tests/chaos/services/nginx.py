@@ -24,7 +24,7 @@ ZONE = Limits(gap=5.0)
 PATH = "/api/v1/label/chaos_RUN_NUMBER/values"
 
 
-def refusal(address: str, port: int, name: str) -> str:
+def probe_error(address: str, port: int, name: str) -> str:
     """Return why an address does not respond with Prometheus' login challenge, or an empty string if it does."""
     tls = ssl.create_default_context()
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the clients verify the certificate
@@ -63,12 +63,12 @@ class Nginx(Service):
 
     @cached_property
     def _settings(self) -> Mapping[str, Any]:
-        user = self.lab.evaluated("lookup('holdfast.platform.user', 'prometheus/web', 'admin')")
+        user = self.lab.evaluate("lookup('holdfast.platform.user', 'prometheus/web', 'admin')")
         login = b64encode(f"{user}:{self.lab.secret('prometheus/web')}".encode()).decode()
         return {
             "hosts": [self.lab.address(member) for member in self.members],
             "port": self.port,
-            "name": f"prometheus.{self.lab.evaluated('site_domain')}",
+            "name": f"prometheus.{self.lab.evaluate('site_domain')}",
             "ca": "/etc/holdfast/ca.crt",
             "authorization": f"Basic {login}",
             "timeout": 1,
@@ -81,14 +81,14 @@ class Nginx(Service):
         """Return the first member, because there is no leader."""
         return self.members[0]
 
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         """Describe the first proxy or backend that does not respond correctly, or return an empty string."""
         name = self._settings["name"]
         for host in self.members:
-            if reason := refusal(self.lab.address(host), self.port, name):
+            if reason := probe_error(self.lab.address(host), self.port, name):
                 return f"{host}: {reason}"
         for host in self.servers:
-            if reason := refusal(self.lab.address(host), 9090, name):
+            if reason := probe_error(self.lab.address(host), 9090, name):
                 return f"Prometheus on {host}: {reason}"
         return ""
 
@@ -105,4 +105,4 @@ class Nginx(Service):
 KILL = "systemctl kill -s KILL nginx; systemctl start nginx"
 
 SERVICE = Nginx
-Nginx.faults = {**faults.of_zones(ZONE), **faults.of_server("nginx", ZONE, kill=KILL)}
+Nginx.faults = {**faults.zone_faults(ZONE), **faults.server_faults("nginx", ZONE, kill=KILL)}

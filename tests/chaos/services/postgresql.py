@@ -112,11 +112,11 @@ class PostgreSQL(Service):
                 return (leaders[0] if len(leaders) == 1 else ""), sorted(statuses)
         return "", []
 
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         # A partitioned member keeps a stale view for a while, so all members must agree.
         for host in self.members:
             seen = self.view(host)
-            if problem := judge_members(seen, self.members) if seen else "no response":
+            if problem := members_sync_problem(seen, self.members) if seen else "no response":
                 return f"Patroni on {host}: {problem}"
         leader, responding = self.etcd()
         if missing := sorted(set(self.etcd_members) - set(responding)):
@@ -135,11 +135,11 @@ class PostgreSQL(Service):
             stored[host] = [int(number) for number in numbers.split()]
         return stored
 
-    def figures(self) -> Mapping[str, Any]:
+    def cluster_state(self) -> Mapping[str, Any]:
         return {"leader": self.leader(), "etcd_leader": self.etcd()[0]}
 
 
-def judge_members(cluster: Mapping[str, Mapping[str, Any]], members: Sequence[str]) -> str:
+def members_sync_problem(cluster: Mapping[str, Mapping[str, Any]], members: Sequence[str]) -> str:
     """Return why the cluster in Patroni's `/cluster` response is not in sync, or an empty string if it is."""
     roles = {name: member["role"] for name, member in cluster.items()}
     if missing := sorted(set(members) - set(cluster)):
@@ -168,7 +168,7 @@ class _PostgreSQLFault(Fault):
 
     service: PostgreSQL
 
-    def want_backup(self) -> None:
+    def require_backup(self) -> None:
         """Raise Skipped unless a backup exists, because restores and upgrades require one."""
         backups = self.lab.run(self.victims[0], "runuser -u postgres -- pgbackrest info --output=json", check=False)
         if not any(stanza.get("backup") for stanza in json.loads(backups or "[]")):
@@ -214,7 +214,7 @@ class EtcdLeader(_PostgreSQLFault):
     limits = Limits(gap=10.0)
     hold = 15.0
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         self.victims = [self.service.etcd()[0]]
 
     def inject(self) -> None:
@@ -224,7 +224,7 @@ class EtcdLeader(_PostgreSQLFault):
         self.lab.run(self.victims[0], "systemctl start etcd", timeout=120)
 
 
-class EtcdCut(_PostgreSQLFault):
+class EtcdPartition(_PostgreSQLFault):
     """With failsafe_mode, the leader keeps running as long as every other member confirms that it is the leader."""
 
     what = "the leader's host is partitioned from etcd only; replicas and clients still reach it"
@@ -232,8 +232,8 @@ class EtcdCut(_PostgreSQLFault):
     hold = 45.0
     hold_most = 75.0
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.inside = self.victims[0]
 
     def inject(self) -> None:
@@ -261,8 +261,8 @@ class ReplicaThenLeader(_PostgreSQLFault):
     hold = 40.0
     hold_most = 40.0
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.zones = {self.zone(self.victims[0])}
         self.victims.append(self.others()[0])
 
@@ -286,8 +286,8 @@ class LoneLeader(_PostgreSQLFault):
     hold = 45.0
     hold_most = 45.0
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         self.zones = {self.zone(self.victims[0])}
         self.replicas = self.others()
 
@@ -315,7 +315,7 @@ class ReplicaDisk(_PostgreSQLFault):
     limits = Limits(gap=10.0)
     hold = 20.0
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         self.victims = [self.service.leader()]
         self.victims = [self.others()[0]]
         self.move(
@@ -361,7 +361,7 @@ class Clock(_PostgreSQLFault):
     place = "/run/holdfast-chaos-clock"
     drop_in = "/run/systemd/system/patroni.service.d/90-chaos.conf"
 
-    def aim(self) -> None:
+    def select_victims(self) -> None:
         leader = self.service.leader()
         self.victims = [leader]
         self.victims = [self.others()[0]]
@@ -413,8 +413,8 @@ class ControllerKilledSwitchover(faults.ControllerKilled, _PostgreSQLFault):
     what = "the controller dies during a switchover"
     playbook = "playbooks/site.yml"
 
-    def aim(self) -> None:
-        super().aim()
+    def select_victims(self) -> None:
+        super().select_victims()
         if not (ROOT / "plugins/module_utils/_cluster/guard.py").is_file():
             raise Skipped("runs perform no switchover because there is no guard")
         workers = int(self.service.sql(self.victims[0], "SHOW max_worker_processes")) + 1
@@ -425,9 +425,9 @@ class ControllerKilledSwitchover(faults.ControllerKilled, _PostgreSQLFault):
         """Reset the parameter to its declared value."""
         if self.done:
             self.options = ["--tags", "postgresql"]
-            self.again()
+            self.rerun()
 
-    def ripe(self) -> bool:
+    def is_midway(self) -> bool:
         members = self.service.cluster()
         return members.get(self.victims[0], {}).get("role") != "leader" or "leader" not in {
             member["role"] for member in members.values()
@@ -441,9 +441,9 @@ class ControllerKilledRestore(faults.ControllerKilled, _PostgreSQLFault):
     playbook = "playbooks/restore.yml"
     limits = Limits(gap=None, in_sync=None)
 
-    def aim(self) -> None:
-        super().aim()
-        self.want_backup()
+    def select_victims(self) -> None:
+        super().select_victims()
+        self.require_backup()
 
     def inject(self) -> None:
         now = time.time()
@@ -452,7 +452,7 @@ class ControllerKilledRestore(faults.ControllerKilled, _PostgreSQLFault):
         self.given_up = (now - 1.0, math.inf)
         super().inject()
 
-    def ripe(self) -> bool:
+    def is_midway(self) -> bool:
         try:
             members = self.service.cluster()
         except LabError:
@@ -466,7 +466,7 @@ class ControllerKilledRestore(faults.ControllerKilled, _PostgreSQLFault):
 
 
 # Builds a package with a newer version in a local APT repository on the host.
-NEWER = """set -e
+BUILD_NEWER_PACKAGE = """set -e
 rm -rf {place}; mkdir -p {place}; cd {place}
 version=$(dpkg-query -W -f '${{Version}}' patroni)
 apt-get -qq download "patroni=$version"
@@ -480,7 +480,7 @@ rm -r tree
 echo 'deb [trusted=yes] file:{place} ./' > {source}
 """
 # dpkg's file timestamp shows when a package was unpacked. Reset it: the running code is effectively the old package.
-OLDER = """test -e {source} || exit 0
+RESTORE_OLD_PACKAGE = """test -e {source} || exit 0
 rm {source}
 printf '#!/bin/sh\\nexit 101\\n' > /usr/sbin/policy-rc.d; chmod 755 /usr/sbin/policy-rc.d
 dpkg -i --force-downgrade --force-confold {place}/old.deb >/dev/null 2>&1; status=$?
@@ -503,18 +503,18 @@ class ControllerKilledUpgrade(faults.ControllerKilled, _PostgreSQLFault):
     place = "/var/tmp/holdfast-chaos-packages"
     source = "/etc/apt/sources.list.d/holdfast-chaos.list"
 
-    def aim(self) -> None:
-        super().aim()
-        self.want_backup()
+    def select_victims(self) -> None:
+        super().select_victims()
+        self.require_backup()
         self.options = ["--tags", "postgresql"]
         self.late = self.random.random() < 0.5
         for host in self.service.members:
             try:
-                self.lab.run(host, NEWER.format(place=self.place, source=self.source), timeout=180)
+                self.lab.run(host, BUILD_NEWER_PACKAGE.format(place=self.place, source=self.source), timeout=180)
             except LabError as error:
                 raise Skipped(f"cannot download the Debian package patroni: {error}") from error
 
-    def ripe(self) -> bool:
+    def is_midway(self) -> bool:
         members = self.service.cluster()
         if self.late:
             return members.get(self.victims[0], {}).get("role") != "leader"
@@ -522,7 +522,7 @@ class ControllerKilledUpgrade(faults.ControllerKilled, _PostgreSQLFault):
 
     def clean(self) -> None:
         for host in self.service.members:
-            self.lab.run(host, OLDER.format(place=self.place, source=self.source), timeout=180)
+            self.lab.run(host, RESTORE_OLD_PACKAGE.format(place=self.place, source=self.source), timeout=180)
 
 
 SERVICE = PostgreSQL
@@ -535,7 +535,7 @@ PostgreSQL.faults = {
     "kill-patroni": KillPatroni,
     "switchover": Switchover,
     "etcd-leader": EtcdLeader,
-    "etcd-cut": EtcdCut,
+    "etcd-cut": EtcdPartition,
     "replica-then-leader": ReplicaThenLeader,
     "lone-leader": LoneLeader,
     "replica-disk": ReplicaDisk,

@@ -17,7 +17,7 @@ import psycopg2
 
 # SQLSTATEs that leave the outcome of a commit unknown: connection lost, operator intervention (possible while a commit
 # waits for a standby), system and internal errors, and statement completion unknown. PostgreSQL 17, appendix A.
-UNSURE = ("08", "57", "58", "XX", "40003")
+UNKNOWN_OUTCOME = ("08", "57", "58", "XX", "40003")
 
 
 class Client:
@@ -47,7 +47,7 @@ class Client:
 
     def refused(self, error: Exception) -> bool:
         code = getattr(error, "pgcode", None) or "08"
-        return not str(code).startswith(UNSURE)
+        return not str(code).startswith(UNKNOWN_OUTCOME)
 
     def close(self) -> None:
         with suppress(psycopg2.Error):

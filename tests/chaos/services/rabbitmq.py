@@ -83,7 +83,7 @@ class RabbitMQ(Service):
             # The member on which a queue is declared becomes its leader.
             self.api(self.leader(), f"/queues/{VHOST}/chaos.{run}", "PUT", {"durable": True})
             self.queue = f"chaos.{run}"
-            eventually(self.known, 30, "the queue exists on every member", pause=0.5)
+            eventually(self.queue_exists_everywhere, 30, "the queue exists on every member", pause=0.5)
         user, password = self.lab.credential("rabbitmq/app")
         return {
             "hosts": [self.lab.address(member) for member in self.members],
@@ -96,7 +96,7 @@ class RabbitMQ(Service):
             "credentials": {"user": user, "password": password},
         }
 
-    def known(self) -> bool:
+    def queue_exists_everywhere(self) -> bool:
         """Return whether all members route to the queue. It takes a moment to propagate to the other members."""
         return all(self.api(host, f"/queues/{VHOST}/{self.queue}?columns=name") for host in self.members)
 
@@ -108,7 +108,7 @@ class RabbitMQ(Service):
                 return leaders[0]
         raise LabError("no member reports a leader for the queue")
 
-    def trouble(self) -> str:
+    def sync_problem(self) -> str:
         for host in self.members:
             nodes = self.api(host, "/nodes?columns=name,running")
             if nodes is None:
@@ -161,8 +161,8 @@ class DiskAlarm(MemoryAlarm):
 
 SERVICE = RabbitMQ
 RabbitMQ.faults = {
-    **faults.of_zones(ZONE),
-    **faults.of_server("rabbitmq-server", ZONE, Limits(gap=5.0)),
+    **faults.zone_faults(ZONE),
+    **faults.server_faults("rabbitmq-server", ZONE, Limits(gap=5.0)),
     "power-loss": faults.PowerLoss,
     "memory-alarm": MemoryAlarm,
     "disk-alarm": DiskAlarm,

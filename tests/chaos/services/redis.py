@@ -59,7 +59,7 @@ class Redis(Service):
         """Run redis-cli as the administrator. Returns an empty string if the member does not respond."""
         return self.lab.run(host, f"timeout 5 {CLI} {command} 2>/dev/null", check=False).strip()
 
-    def told(self, host: str) -> str:
+    def reported_primary(self, host: str) -> str:
         """Return the primary according to a member's Sentinel, or an empty string if it does not respond."""
         address = self.cli(host, f"-s sentinel get-master-addr-by-name {CLUSTER}").split()
         matches = [member for member in self.members if address and self.lab.address(member) == address[0]]
@@ -71,15 +71,15 @@ class Redis(Service):
 
     def leader(self) -> str:
         for host in self.members:
-            reported = self.told(host)
+            reported = self.reported_primary(host)
             if reported and self.info(reported).get("role") == "master":
                 return reported
         raise LabError("no Sentinel reports a primary that confirms its role")
 
-    def trouble(self) -> str:
-        reported = {host: self.told(host) for host in self.members}
+    def sync_problem(self) -> str:
+        reported = {host: self.reported_primary(host) for host in self.members}
         facts = {host: self.info(host) for host in self.members}
-        return judge_members(reported, facts, {host: self.lab.address(host) for host in self.members})
+        return find_sync_problem(reported, facts, {host: self.lab.address(host) for host in self.members})
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
         self.cli(self.leader(), f"wait {len(self.members) - 1} 10000")
@@ -89,7 +89,9 @@ class Redis(Service):
         }
 
 
-def judge_members(told: Mapping[str, str], facts: Mapping[str, Mapping[str, str]], addresses: Mapping[str, str]) -> str:
+def find_sync_problem(
+    told: Mapping[str, str], facts: Mapping[str, Mapping[str, str]], addresses: Mapping[str, str]
+) -> str:
     """Return why the cluster is not in sync, or an empty string. told: each Sentinel's primary. facts: INFO fields."""
     if unresponsive := sorted(host for host, name in told.items() if not name):
         return f"the Sentinels of {', '.join(unresponsive)} are not responding"

@@ -56,7 +56,7 @@ class Host:
         assert not check or process.returncode == 0, f"{command}: {process.stdout.decode()}{process.stderr.decode()}"
         return process.stdout.decode()
 
-    def once_asleep(self, seconds: int, command: str) -> None:
+    def run_when_sleeping(self, seconds: int, command: str) -> None:
         """Run a command in the background as soon as something on the host executes `sleep` with that many seconds."""
         asleep = f"timeout 120 sh -c 'until pgrep -fx \"sleep {seconds}\"; do sleep 0.1; done'"
         self.run(f"({asleep} && {{ {command}; }}) > /dev/null 2>&1 &")
@@ -169,10 +169,10 @@ class Bundle:
             data = content.encode() if isinstance(content, str) else content
             digest = hashlib.sha256(data).hexdigest()
             contents[digest] = base64.b64encode(data).decode()
-            file_specs[path] = {**want(**settings), "sha256": digest, "size": len(data)}
+            file_specs[path] = {**file_spec(**settings), "sha256": digest, "size": len(data)}
         manifest = {
             "files": file_specs,
-            "directories": {path: want(**{"mode": 0o755, **spec}) for path, spec in (directories or {}).items()},
+            "directories": {path: file_spec(**{"mode": 0o755, **spec}) for path, spec in (directories or {}).items()},
             "validate": validate or [],
             "keep": keep,
         }
@@ -203,7 +203,7 @@ class Bundle:
         return self.ask({"op": "roll_back", "generation": generation})
 
 
-def want(
+def file_spec(
     mode: int = 0o644, owner: str = "root", group: str = "root", unit: str | None = None, effect: str = "none"
 ) -> dict[str, Any]:
     return {"owner": owner, "group": group, "mode": mode, "unit": unit, "effect": effect}

@@ -62,7 +62,7 @@ def call(question: dict) -> dict:
         return {"refused": f"OSError: {error}"}
 
 
-def ask(payload: dict) -> dict:
+def check_and_apply(payload: dict) -> dict:
     """Run check mode, then the real run, and report whether each modified the tree."""
     tree = Path(payload["tree"])
     before = snapshot(tree)
@@ -83,7 +83,7 @@ def text(data: str) -> dict:
     return {"sha256": content.sha256, "size": content.size}
 
 
-def want(data: str | None = None, mode: int = 0o644, owner: str = "root", effect: str = "reload") -> dict:
+def file_spec(data: str | None = None, mode: int = 0o644, owner: str = "root", effect: str = "reload") -> dict:
     sizes = {} if data is None else text(data)
     return {"owner": owner, "group": "root", "mode": mode, "unit": "x.service", "effect": effect, **sizes}
 
@@ -97,24 +97,24 @@ class Scene:
         t = str(tree)
         self.old = {
             "files": {
-                f"{t}/changed.conf": want("one\n"),
-                f"{t}/pruned.conf": want("pruned\n", effect="restart"),
-                f"{t}/attributes.conf": want("same\n"),
-                f"{t}/old/deep/only.conf": want("only\n"),
+                f"{t}/changed.conf": file_spec("one\n"),
+                f"{t}/pruned.conf": file_spec("pruned\n", effect="restart"),
+                f"{t}/attributes.conf": file_spec("same\n"),
+                f"{t}/old/deep/only.conf": file_spec("only\n"),
             },
-            "directories": {f"{t}/d": want(mode=0o755)},
+            "directories": {f"{t}/d": file_spec(mode=0o755)},
             "validate": [],
             "keep": 3,
         }
         self.new = {
             "files": {
-                f"{t}/changed.conf": want("two\n"),
-                f"{t}/attributes.conf": want("same\n", mode=0o600, owner="daemon"),
-                f"{t}/taken.conf": want("taken\n"),
-                f"{t}/link.conf": want("no link any more\n"),
-                f"{t}/new/deep/n.conf": want("n\n"),
+                f"{t}/changed.conf": file_spec("two\n"),
+                f"{t}/attributes.conf": file_spec("same\n", mode=0o600, owner="daemon"),
+                f"{t}/taken.conf": file_spec("taken\n"),
+                f"{t}/link.conf": file_spec("no link any more\n"),
+                f"{t}/new/deep/n.conf": file_spec("n\n"),
             },
-            "directories": {f"{t}/d": want(mode=0o700)},
+            "directories": {f"{t}/d": file_spec(mode=0o700)},
             "validate": [["grep", "-q", "two", f"{t}/changed.conf"]],
             "keep": 3,
         }
@@ -361,7 +361,7 @@ if __name__ == "__main__":
     store.LOCK_WAIT = 1.0
     actions = {
         "call": call,
-        "ask": ask,
+        "ask": check_and_apply,
         "snapshot": lambda question: snapshot(Path(question["tree"]), identity=False),
         "kill_everywhere": kill_everywhere,
         "kill_confirmation": kill_confirmation,

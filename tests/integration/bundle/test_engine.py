@@ -375,7 +375,7 @@ def test_race_between_confirmation_and_timer_has_one_winner(host: Host) -> None:
 def test_sigterm_aborts_the_transaction_without_changes(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a"})
     before = host.snapshot()
-    host.once_asleep(20, f"pkill -TERM -f '^python3 {ENGINE_PATTERN}'")
+    host.run_when_sleeping(20, f"pkill -TERM -f '^python3 {ENGINE_PATTERN}'")
     result = bundle.apply({A: "b"}, validate=[["sleep", "20"]], check_first=False)
     assert "interrupted by SIGTERM" in result["refused"]
     assert host.snapshot() == before

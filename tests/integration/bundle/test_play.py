@@ -183,7 +183,7 @@ def test_next_run_applies_after_the_module_is_killed(project: Project, host: Hos
     project.file(f"templates{TREE}/a.conf", "{{ word }}\n")
     assert project.play(variables={"word": "old"}).code == 0
     before = host.snapshot()
-    host.once_asleep(27, "pkill -KILL -f '[A]nsiballZ_bundle|[e]xec_module'; pkill -KILL -fx 'sleep 27'")
+    host.run_when_sleeping(27, "pkill -KILL -f '[A]nsiballZ_bundle|[e]xec_module'; pkill -KILL -fx 'sleep 27'")
     killed = project.play(variables={"word": "new"}, validate=[["sleep", "27"]])
     assert killed.code != 0
     assert host.snapshot() == before

@@ -32,10 +32,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
 
 #: Binaries that the tests start, by artifact.
-PROGRAMS = {"kubernetes": ["kubectl", "kube-apiserver", "kube-controller-manager"], "etcd": ["etcd"]}
+BINARIES = {"kubernetes": ["kubectl", "kube-apiserver", "kube-controller-manager"], "etcd": ["etcd"]}
 
 
-def _free() -> int:
+def _free_port() -> int:
     with socket.socket() as sock:
         sock.bind(("127.0.0.1", 0))
         return int(sock.getsockname()[1])
@@ -91,7 +91,7 @@ class Cluster:
 
     def __init__(self, programs: Path, directory: Path) -> None:
         self.programs, self.directory = programs, directory
-        self.port, client, peer = _free(), _free(), _free()
+        self.port, client, peer = _free_port(), _free_port(), _free_port()
         self.etcd_url = f"http://127.0.0.1:{client}"
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self.options: list[str] = []
@@ -192,20 +192,20 @@ class Cluster:
         assert not check or result.returncode == 0, result.stderr
         return result
 
-    def live(self, *arguments: str) -> dict[str, object]:
+    def get_json(self, *arguments: str) -> dict[str, object]:
         """Return an object or a list of objects from the API."""
         result: dict[str, object] = json.loads(self.kubectl("get", "-o", "json", *arguments).stdout)
         return result
 
 
-def built(name: str, needed: Sequence[str]) -> Path:
+def ensure_built(name: str, needed: Sequence[str]) -> Path:
     """Return the directory that contains the required binaries of an artifact.
 
     If the mirror lacks the artifact, a full test run builds only these binaries. That takes ten minutes; building all
     of them would take three times as long.
     """
     artifact = lock.load().artifacts[name]
-    local_mirror = mirror.Mirror(mirror.default(), elf.KERNEL[platform.machine()], "build")
+    local_mirror = mirror.Mirror(mirror.resolve_directory(), elf.KERNEL[platform.machine()], "build")
     if local_mirror.missing([artifact]):
         assert artifact.build
         subset = {program: artifact.build.programs[program] for program in needed}
@@ -216,7 +216,7 @@ def built(name: str, needed: Sequence[str]) -> Path:
         if not os.environ.get("HOLDFAST_TEST_FULL"):
             pytest.skip(f"the mirror of this machine has no {name}: make mirror NAMES={name}, or make test-full")
         local_mirror.fill([artifact])
-    return local_mirror.place(artifact, "build")
+    return local_mirror.directory_for(artifact, "build")
 
 
 @pytest.fixture(scope="session")
@@ -227,8 +227,8 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     directory = tmp_path_factory.mktemp("cluster")
     bin_dir = directory / "programs"
     bin_dir.mkdir()
-    for name, needed in PROGRAMS.items():
-        artifact_dir = built(name, needed)
+    for name, needed in BINARIES.items():
+        artifact_dir = ensure_built(name, needed)
         for binary in needed:
             (bin_dir / binary).symlink_to(artifact_dir / binary)
     cluster = Cluster(bin_dir, directory)

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import authorities
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import ca_rotation
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from tests.integration.kubernetes.conftest import Cluster
 
@@ -22,9 +22,9 @@ def test_missing_workload_does_not_block_publishing_cas(cluster: Cluster, client
     cluster.kubectl("create", "namespace", "rotation")
     for name, version in (("kruise", "apps.kruise.io/v1beta1"), ("deleted", "apps/v1")):
         owner = {"apiVersion": version, "kind": "StatefulSet", "name": name, "uid": name, "controller": True}
-        volume = {"name": "ca", "configMap": {"name": authorities.ROOTS}}
+        volume = {"name": "ca", "configMap": {"name": ca_rotation.ROOT_CA_CONFIGMAP}}
         pod: dict[str, Any] = {"apiVersion": "v1", "kind": "Pod"}
         pod["metadata"] = {"name": name, "namespace": "rotation", "ownerReferences": [owner]}
         pod["spec"] = {"containers": [{"name": "web", "image": "web:1"}], "volumes": [volume]}
         cluster.kubectl("create", "-f", "-", stdin=json.dumps(pod))
-    assert authorities.publish(client, "", 1, check=False) == ([], ["rotation/kruise"])
+    assert ca_rotation.publish(client, "", 1, check=False) == ([], ["rotation/kruise"])

@@ -16,7 +16,7 @@ import yaml
 
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve, serving
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from tests.integration.conftest import PROGRAMS, ROOT
+from tests.integration.conftest import BIN_DIRECTORY, ROOT
 from tests.integration.kubernetes.conftest import Cluster
 from tests.unit.plugins.module_utils._kubernetes.test_approve import NODES, at, dns, pem
 
@@ -42,20 +42,20 @@ def submit_csr(cluster: Cluster, name: str, request: str, *, user: str = "system
 
 
 def conditions(cluster: Cluster, name: str) -> list[str]:
-    live: Any = cluster.live("csr", name)
+    live: Any = cluster.get_json("csr", name)
     return [item["type"] for item in live["status"].get("conditions", [])]
 
 
 @pytest.fixture(params=["client", "program"])
-def transport(request: pytest.FixtureRequest, cluster: Cluster, client: kube.Client) -> approve.Ask:
+def transport(request: pytest.FixtureRequest, cluster: Cluster, client: kube.Client) -> approve.Requester:
     """Both transports to the API: the client and kubectl."""
     if request.param == "client":
-        return serving.by_client(client)
-    return approve.kubectl(str(cluster.kubeconfig))
+        return serving.client_requester(client)
+    return approve.kubectl_requester(str(cluster.kubeconfig))
 
 
 def test_only_csrs_for_declared_names_are_approved(
-    cluster: Cluster, transport: approve.Ask, request: pytest.FixtureRequest
+    cluster: Cluster, transport: approve.Requester, request: pytest.FixtureRequest
 ) -> None:
     name = str(request.node.callspec.id)
     submit_csr(cluster, f"good-{name}", pem())
@@ -71,15 +71,15 @@ def test_only_csrs_for_declared_names_are_approved(
 
 
 def test_approval_does_not_apply_to_a_recreated_csr(
-    cluster: Cluster, transport: approve.Ask, request: pytest.FixtureRequest
+    cluster: Cluster, transport: approve.Requester, request: pytest.FixtureRequest
 ) -> None:
     """A CSR that was recreated under the same name after the check is a different request."""
     name = f"swapped-{request.node.callspec.id}"
     submit_csr(cluster, name, pem())
-    (checked,) = [item for item in approve.open_ones(transport) if item["metadata"]["name"] == name]
+    (checked,) = [item for item in approve.pending_requests(transport) if item["metadata"]["name"] == name]
     cluster.kubectl("delete", "csr", name)
     submit_csr(cluster, name, pem(names=dns("kubernetes")))
-    assert transport("PUT", f"{approve.PATH}/{name}/approval", approve.approval(checked)) is None
+    assert transport("PUT", f"{approve.PATH}/{name}/approval", approve.with_approval(checked)) is None
     assert conditions(cluster, name) == []
 
 
@@ -109,7 +109,7 @@ def test_nodes_module_approves_csrs_and_is_idempotent(cluster: Cluster, tmp_path
         }
         inventory = tmp_path / "hosts.yml"
         inventory.write_text(yaml.safe_dump({"all": {"hosts": {"localhost": {"ansible_connection": "local"}}}}))
-        argv = [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, *options]
+        argv = [BIN_DIRECTORY / "ansible-playbook", "-i", inventory, playbook, *options]
         done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout
         return done.stdout

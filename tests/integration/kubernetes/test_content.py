@@ -76,11 +76,11 @@ def test_content_is_applied_idempotently_and_pruned_to_the_defaults(
     assert not again.changed, again.diff
     assert_token_grants_metrics_access(cluster)
     for name, declared in nodes.parse(found["nodes"]).items():
-        with pytest.raises(nodes.Absent):
+        with pytest.raises(nodes.NodeNotFoundError):
             nodes.reconcile(client, name, declared, check=False)
     assert len(found["nodes"]) == len(HOSTS)
     (tmp_path / "defaults").mkdir()
     defaults = apply.run(rendered(tmp_path / "defaults", {})["objects"], check=False)
     assert "StorageClass.storage.k8s.io shared-filesystem" in defaults.pruned
     assert "DaemonSet.apps kube-system/kube-proxy" in defaults.configured
-    assert cluster.live("-n", "kube-system", "service", "kube-dns")["spec"]["clusterIP"] == "10.96.0.10"
+    assert cluster.get_json("-n", "kube-system", "service", "kube-dns")["spec"]["clusterIP"] == "10.96.0.10"

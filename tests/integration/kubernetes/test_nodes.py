@@ -35,12 +35,12 @@ def test_node_is_reconciled_and_keeps_foreign_labels_and_taints(cluster: Cluster
     cluster.kubectl("taint", "node", "n1", "theirs=1:NoExecute")
     cluster.kubectl("label", "node", "n1", "pool=edge", "--overwrite")
     assert reconcile_changes(client, declared)
-    live: Any = cluster.live("node", "n1")
+    live: Any = cluster.get_json("node", "n1")
     assert live["metadata"]["labels"] == {"kubernetes.io/os": "linux", "pool": "data", "disk": "ssd", "theirs": "1"}
     keys = {taint["key"] for taint in live["spec"]["taints"]}
     assert {"dedicated", "theirs"} <= keys
     assert reconcile_changes(client, {"labels": {"pool": "data"}})
-    live = cluster.live("node", "n1")
+    live = cluster.get_json("node", "n1")
     assert live["metadata"]["labels"] == {"kubernetes.io/os": "linux", "pool": "data", "theirs": "1"}
     assert "rack" not in live["metadata"].get("annotations", {})
     assert {taint["key"] for taint in live["spec"]["taints"]} == keys - {"dedicated"}
@@ -49,5 +49,5 @@ def test_node_is_reconciled_and_keeps_foreign_labels_and_taints(cluster: Cluster
 
 def test_missing_node_is_not_created(cluster: Cluster, client: kube.Client) -> None:
     with pytest.raises(Failed, match="n0: the cluster has no node of this name"):
-        nodes.reconcile(client, "n0", nodes.Wanted(), check=False)
+        nodes.reconcile(client, "n0", nodes.NodeSpec(), check=False)
     assert cluster.kubectl("get", "node", "n0", check=False).returncode != 0

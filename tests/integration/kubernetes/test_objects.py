@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import apply as kube_apply
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import Apply, Outcome
-from tests.integration.conftest import PROGRAMS, ROOT
+from tests.integration.conftest import BIN_DIRECTORY, ROOT
 from tests.integration.kubernetes.conftest import Cluster
 from tests.waiting import eventually
 
@@ -87,7 +87,7 @@ def test_one_run_creates_all_objects_and_is_idempotent(cluster: Cluster, run: Ru
     first = run(*objects)
     assert sorted(dry_run.created) == sorted(first.created)
     assert len(first.created) == len(objects)
-    assert cluster.live("widget", "w")["spec"] == {"size": 3}
+    assert cluster.get_json("widget", "w")["spec"] == {"size": 3}
     for check in (True, False):
         again = run(*objects, check=check)
         assert not again.changed, again
@@ -106,7 +106,7 @@ def test_drift_in_declared_fields_is_reverted(cluster: Cluster, run: Run, name: 
     assert run(*objects).configured == ["ConfigMap default/drifts"]
     # Fields of other managers stay. Fields that are no longer declared are removed.
     assert run(config("drifts", "default", key="value")).changed
-    assert cluster.live("configmap", "drifts")["data"] == {"key": "value", "added": "theirs"}
+    assert cluster.get_json("configmap", "drifts")["data"] == {"key": "value", "added": "theirs"}
 
 
 def test_only_formerly_declared_objects_are_pruned(cluster: Cluster, run: Run, name: str) -> None:
@@ -117,7 +117,7 @@ def test_only_formerly_declared_objects_are_pruned(cluster: Cluster, run: Run, n
     assert run(kept).pruned == ["Service default/gone", f"Namespace {name}"]
     assert cluster.kubectl("get", "service", "gone", check=False).returncode != 0
     cluster.kubectl("get", "configmap", "foreign", "kept")
-    parent: Any = cluster.live("-n", "kube-system", "configmap", name)
+    parent: Any = cluster.get_json("-n", "kube-system", "configmap", name)
     assert parent["metadata"]["annotations"]["applyset.kubernetes.io/contains-group-kinds"] == "ConfigMap"
 
 
@@ -141,7 +141,7 @@ def test_objects_with_a_copied_label_are_not_pruned(
     objects = [manifest("Namespace", home), config("pull", home, a="1"), config("gone", home, a="1")]
     run(*objects)
     cluster.kubectl("create", "namespace", foreign)
-    live: Any = cluster.live("-n", home, "configmap", "pull")
+    live: Any = cluster.get_json("-n", home, "configmap", "pull")
     labels = live["metadata"]["labels"]
     for copied, where in (("pull", foreign), ("pull-2", home)):
         cluster.kubectl("create", "-f", "-", stdin=json.dumps(config(copied, where) | {"data": live["data"]}))
@@ -184,7 +184,7 @@ def test_namespace_with_foreign_objects_is_pruned_only_if_confirmed(
     for check in (True, False):
         outcome = apply.run([kept], check=check, give_up=[f"namespace/{shop}"])
         assert (outcome.pruned, outcome.kept) == (gone, [])
-    live: Any = cluster.live("namespace", shop)
+    live: Any = cluster.get_json("namespace", shop)
     assert live["metadata"]["deletionTimestamp"]
     assert not run(kept).kept
 
@@ -215,7 +215,7 @@ def test_interrupted_run_leaves_no_orphaned_objects(
         return apply(self, path, payload, **options)
 
     monkeypatch.setattr(Apply, "_apply", interrupt)
-    monkeypatch.setattr(kube_apply, "_AT_ONCE", 1)
+    monkeypatch.setattr(kube_apply, "_CONCURRENCY", 1)
     service = manifest("Service", "half", "default", spec={"ports": [{"port": 80}]})
     with pytest.raises(KeyboardInterrupt):
         run(service, config("other-half", "default"))
@@ -322,7 +322,7 @@ def test_500_unchanged_objects_take_about_one_request_each(
     objects = [config(f"big-{number}", "default", a="x" * 1000) for number in range(500)]
     run(*objects)
     requests: list[str] = []
-    answer = kube.Client._answer
+    answer = kube.Client._send
 
     def counted(self: kube.Client, method: str, *payload: Any) -> bytes:
         requests.append(method)
@@ -356,7 +356,7 @@ def test_module_reports_changes_without_secret_values(cluster: Cluster, name: st
         }
         inventory = tmp_path / "hosts.yml"
         inventory.write_text(yaml.safe_dump({"all": {"hosts": {"localhost": {"ansible_connection": "local"}}}}))
-        argv = [PROGRAMS / "ansible-playbook", "-i", inventory, playbook, "-vvv", "--diff", *options]
+        argv = [BIN_DIRECTORY / "ansible-playbook", "-i", inventory, playbook, "-vvv", "--diff", *options]
         done = subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout
         return done.stdout + done.stderr

@@ -23,7 +23,7 @@ from cryptography.hazmat.primitives.asymmetric.utils import decode_dss_signature
 
 from ansible_collections.holdfast.platform.plugins.filter.kubeconfig import kubeconfig
 from tests.integration.kubernetes.conftest import Authority, Cluster, pem
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 from tests.waiting import eventually
 
 AUTHENTICATION = "etc/holdfast/kubernetes/authentication.yaml.j2"
@@ -116,9 +116,9 @@ def issuer(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterat
     place = tmp_path_factory.mktemp("login")
     found = Issuer(place)
     provider = {"url": found.url, "audiences": ["kubernetes"], "ca": found.ca, "required": {"team": "platform"}}
-    text = shown(place, "kubernetes", site("etcd"), {"file": AUTHENTICATION}, kubernetes_oidc={"work": provider})[
-        "file"
-    ]
+    text = evaluate_in_role(
+        place, "kubernetes", site("etcd"), {"file": AUTHENTICATION}, kubernetes_oidc={"work": provider}
+    )["file"]
     (place / "authentication.yaml").write_text(text, encoding="utf-8")
     cluster.kill()
     cluster.options = [f"--authentication-config={place}/authentication.yaml"]

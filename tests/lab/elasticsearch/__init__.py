@@ -25,7 +25,7 @@ HERE = Path(__file__).parent
 REPOSITORY = "elasticsearch"
 """The directory under the mirror, which the package cache serves."""
 ARCHITECTURES = ("amd64", "arm64")
-PROGRAMS = {
+BUILD_TOOLS = {
     "mvn": "maven",
     "javac": "default-jdk-headless",
     "gcc": "gcc",
@@ -41,8 +41,8 @@ def ensure() -> Path:
     with machine.locked(machine.STATE / "elasticsearch", "the package of Elasticsearch"):
         if (target / "mark").is_file() and (target / "mark").read_text() == checksum:
             return target
-        machine.require(PROGRAMS)
-        machine.say(f"packaging Elasticsearch {VERSION} for the lab (a minute, once per machine)")
+        machine.require(BUILD_TOOLS)
+        machine.log_progress(f"packaging Elasticsearch {VERSION} for the lab (a minute, once per machine)")
         MIRROR.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=MIRROR, prefix=".elasticsearch-") as directory:
             work = Path(directory)

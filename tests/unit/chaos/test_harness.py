@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from tests.chaos.faults import Skipped
-from tests.chaos.harness import outside
+from tests.chaos.harness import unaffected_client
 
 CLIENTS = ["app-c1", "data-a1", "data-b1", "data-c1"]
 
@@ -32,7 +32,7 @@ def test_writer_host_is_outside_the_failed_zones_and_not_a_victim(
     service: Any = SimpleNamespace(name="postgresql", clients=CLIENTS)
     fault: Any = SimpleNamespace(zones=set(zones), victims=victims, zone=lambda name: name[-2])
     if host:
-        assert outside(service, fault) == host
+        assert unaffected_client(service, fault) == host
     else:
         with pytest.raises(Skipped, match="no client of postgresql is outside of a, c, data-a1, data-b1"):
-            outside(service, fault)
+            unaffected_client(service, fault)

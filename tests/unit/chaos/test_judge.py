@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.chaos.judge import Answers, Judgement, Limits, acknowledged, answered, gaps, judge
+from tests.chaos.judge import Evaluation, Limits, RequestStatistics, acknowledged, evaluate, gaps, summarize_requests
 from tests.chaos.ledger import Entry
 
 INJECTED, STOPPED = 110.0, 140.0
@@ -20,7 +20,7 @@ def steady_writes(begin: float, end: float, rate: float = 100.0, first: int = 1)
     return [Entry(first + n, "acknowledged", begin + n / rate, begin + n / rate, 0.0) for n in range(count)]
 
 
-def run_judge(entries: list[Entry], present: dict[str, list[int]], **options: Any) -> Judgement:
+def run_judge(entries: list[Entry], present: dict[str, list[int]], **options: Any) -> Evaluation:
     settings = {
         "injected": INJECTED,
         "healed": 120.0,
@@ -30,7 +30,7 @@ def run_judge(entries: list[Entry], present: dict[str, list[int]], **options: An
         "least_rate": 50.0,
         **options,
     }
-    return judge(entries, present, **settings)
+    return evaluate(entries, present, **settings)
 
 
 BEFORE = steady_writes(100.0, 110.0)
@@ -168,21 +168,21 @@ def test_requests_are_counted_from_the_fault_to_the_end_of_the_round() -> None:
         Entry(5, "acknowledged", 113.0, 113.0, 0.0),
         Entry(6, "indeterminate", STOPPED, STOPPED, 0.0),
     ]
-    assert answered(requests, INJECTED, STOPPED) == Answers(4, 2, 50.0, 2.0)
-    assert answered([], INJECTED, STOPPED) == Answers(0, 0, 100.0, None)
+    assert summarize_requests(requests, INJECTED, STOPPED) == RequestStatistics(4, 2, 50.0, 2.0)
+    assert summarize_requests([], INJECTED, STOPPED) == RequestStatistics(0, 0, 100.0, None)
 
 
 @pytest.mark.parametrize(
     ("answers", "violation"),
     [
-        (Answers(1000, 0, 0.0, None), ""),
-        (Answers(1000, 9, 0.9, 20.0), ""),
-        (Answers(1000, 10, 1.0, 5.0), "1.0 % of the application's requests failed"),
-        (Answers(1000, 1, 0.1, 20.1), "a request failed 20.1 s after the fault"),
-        (Answers(0, 0, 100.0, None), "100.0 % of"),
+        (RequestStatistics(1000, 0, 0.0, None), ""),
+        (RequestStatistics(1000, 9, 0.9, 20.0), ""),
+        (RequestStatistics(1000, 10, 1.0, 5.0), "1.0 % of the application's requests failed"),
+        (RequestStatistics(1000, 1, 0.1, 20.1), "a request failed 20.1 s after the fault"),
+        (RequestStatistics(0, 0, 100.0, None), "100.0 % of"),
     ],
 )
-def test_request_failure_rate_and_last_failure_time_are_limited(answers: Answers, violation: str) -> None:
+def test_request_failure_rate_and_last_failure_time_are_limited(answers: RequestStatistics, violation: str) -> None:
     assert len(answers.violations) == bool(violation)
     assert violation in "".join(answers.violations)
 
@@ -190,5 +190,5 @@ def test_request_failure_rate_and_last_failure_time_are_limited(answers: Answers
 def test_failing_application_requests_fail_the_round() -> None:
     requests = [Entry(1, "failed", 111.0, 112.0, 0.0)]
     result = run_judge(ALL, {"a": NUMBERS}, requests=requests)
-    assert result.answers == Answers(1, 1, 100.0, 2.0)
+    assert result.answers == RequestStatistics(1, 1, 100.0, 2.0)
     assert len(result.violations) == 1

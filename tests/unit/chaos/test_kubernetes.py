@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.chaos.services.kubernetes import not_ready, served
+from tests.chaos.services.kubernetes import not_ready, served_zones
 
 
 def endpoint(*zones: str, ready: bool = True) -> dict[str, Any]:
@@ -26,7 +26,7 @@ def endpoint(*zones: str, ready: bool = True) -> dict[str, Any]:
     ],
 )
 def test_served_lists_zones_with_a_ready_hinted_endpoint(slices: list[dict[str, Any]], zones: str) -> None:
-    assert served(slices) == set(zones)
+    assert served_zones(slices) == set(zones)
 
 
 def test_not_ready_lists_nodes_with_status_false_or_unknown() -> None:

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.chaos.services.postgresql import judge_members
+from tests.chaos.services.postgresql import members_sync_problem
 
 MEMBERS = ["data-a1", "data-b1", "data-c1"]
 
@@ -37,5 +37,5 @@ def cluster(**changed: dict[str, Any]) -> dict[str, dict[str, Any]]:
     ],
 )
 def test_sync_check_reports_patroni_cluster_problems(states: dict[str, dict[str, Any]], problem: str) -> None:
-    verdict = judge_members(states, MEMBERS)
+    verdict = members_sync_problem(states, MEMBERS)
     assert (problem in verdict) if problem else verdict == ""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.chaos.services.redis import judge_members
+from tests.chaos.services.redis import find_sync_problem
 
 ADDRESSES = {"a": "10.0.0.1", "b": "10.0.0.2"}
 SENTINEL_MASTERS = {"a": "a", "b": "a"}
@@ -27,4 +27,4 @@ FACTS = {"a": {"role": "master"}, "b": {"role": "slave", "master_host": "10.0.0.
 def test_sync_check_reports_sentinel_and_replication_problems(
     sentinel_masters: dict[str, str], facts: dict[str, dict[str, str]], problem: str
 ) -> None:
-    assert judge_members(sentinel_masters, facts, ADDRESSES) == problem
+    assert find_sync_problem(sentinel_masters, facts, ADDRESSES) == problem

@@ -5,18 +5,18 @@
 from __future__ import annotations
 
 from tests.chaos.harness import Round
-from tests.chaos.judge import Answers, Judgement
+from tests.chaos.judge import Evaluation, RequestStatistics
 from tests.chaos.report import COLUMNS, row, table
 
 
-def judgement(**overrides: object) -> Judgement:
+def judgement(**overrides: object) -> Evaluation:
     fields = {
         **dict.fromkeys(("attempted", "acknowledged"), 3000),
         **{"failed": 2, "indeterminate": 3, "appeared": 1, "inside": None, "lost": {}, "nowhere": {}, "rate": 80.0},
         "answers": None,
         **{"gap": 4.26, "gap_after": -0.1, "calm_gap": 0.1, "in_sync": 12.4, "violations": []},
     }
-    return Judgement(**{**fields, **overrides})
+    return Evaluation(**{**fields, **overrides})
 
 
 def result(**overrides: object) -> Round:
@@ -47,8 +47,8 @@ def test_aborted_round_is_a_violation_but_a_skipped_round_is_not() -> None:
 
 
 def test_request_columns_appear_only_for_rounds_with_an_application() -> None:
-    with_failures = result(judgement=judgement(answers=Answers(600, 3, 0.5, 8.2)))
-    without_failures = result(judgement=judgement(answers=Answers(600, 0, 0.0, None)))
+    with_failures = result(judgement=judgement(answers=RequestStatistics(600, 3, 0.5, 8.2)))
+    without_failures = result(judgement=judgement(answers=RequestStatistics(600, 0, 0.0, None)))
     assert row(with_failures)[-6:-3] == ("600", "0.5", "8.2")
     assert row(without_failures)[-6:-3] == ("600", "0.0", "never")
     assert "requests  failed %  last s  in sync s" in table([result(), with_failures])

@@ -45,7 +45,7 @@ def test_loopback_name_servers_are_skipped(files: list[str], servers: list[str])
 
 def test_initial_files_have_hosts_entry_cache_address_and_private_modes() -> None:
     key = hosts.new_key()
-    packed = hosts.first_files(HOST, SITE, "http://172.17.0.1:3143", "ssh-ed25519 AAAA\n", key)
+    packed = hosts.initial_files(HOST, SITE, "http://172.17.0.1:3143", "ssh-ed25519 AAAA\n", key)
     with tarfile.open(fileobj=io.BytesIO(packed)) as archive:
         modes = {entry.name: (oct(entry.mode), entry.uid) for entry in archive}
         names = archive.extractfile("usr/lib/holdfast-lab/first/hosts")

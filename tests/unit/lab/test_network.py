@@ -55,16 +55,16 @@ def test_gateway_and_router_use_the_first_and_last_host_address() -> None:
     ],
 )
 def test_network_partition_generates_drop_rules_per_direction(cuts: dict[str, str], rules: list[str]) -> None:
-    lines = [line.strip() for line in network.cut_rules(cuts, ZONES).splitlines()]
+    lines = [line.strip() for line in network.partition_rules(cuts, ZONES).splitlines()]
     assert [line for line in lines if "drop" in line] == rules
     assert lines[:2] == ["table ip lab", "delete table ip lab"], "the ruleset replaces all previous rules"
 
 
 @pytest.mark.parametrize("cuts", [{}, {"a": "in"}, {"a": "both", "b": "out"}])
 def test_network_partitions_are_read_back_from_the_router_ruleset(cuts: dict[str, str]) -> None:
-    comments = [line.split('"')[1] for line in network.cut_rules(cuts, ZONES).splitlines() if "comment" in line]
+    comments = [line.split('"')[1] for line in network.partition_rules(cuts, ZONES).splitlines() if "comment" in line]
     ruleset = {"nftables": [{"metainfo": {}}, {"table": {}}, *({"rule": {"comment": text}} for text in comments)]}
-    assert network.read_cuts(json.dumps(ruleset)) == cuts
+    assert network.read_partitions(json.dumps(ruleset)) == cuts
 
 
 def test_traffic_between_zones_is_not_masqueraded() -> None:

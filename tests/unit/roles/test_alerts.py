@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.unit.house.test_docs import ROOT, anchors
+from tests.unit.conventions.test_docs import ROOT, anchors
 
 RULES = sorted((ROOT / "roles").glob("*/meta/alerts.yml"))
 REPOSITORY_URL = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["repository"]

@@ -27,7 +27,7 @@ pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="only root can change 
 @pytest.fixture
 def script(monkeypatch: pytest.MonkeyPatch) -> Iterator[ModuleType]:
     """The script as a module, with one account whose files count as completely written immediately."""
-    module = roles.program(SCRIPT)
+    module = roles.load_script(SCRIPT)
     homes = Path(tempfile.mkdtemp())
     homes.chmod(0o755)
     (homes / USER / "data").mkdir(parents=True)

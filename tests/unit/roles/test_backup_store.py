@@ -26,7 +26,7 @@ pytestmark = pytest.mark.skipif(
 @pytest.fixture
 def script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     """The script as a module, using temporary directories."""
-    module = roles.program(SCRIPT)
+    module = roles.load_script(SCRIPT)
     monkeypatch.setattr(module, "IMAGES", tmp_path)
     monkeypatch.setattr(module, "HOMES", tmp_path / "homes")
     return module

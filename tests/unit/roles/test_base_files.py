@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
@@ -29,7 +29,7 @@ def test_hostname_and_etc_hosts_are_derived_from_inventory_names(
 ) -> None:
     hosts = {name: {"address": f"10.0.{number}.11", "zone": "a"} for number, name in enumerate(names, 1)}
     inventory = {"all": {"vars": {"site_domain": "example.org"}, "children": {"etcd": {"hosts": hosts}}}}
-    rendered = shown(tmp_path, "base", inventory, {"file": "etc/hosts.j2", "name": "{{ __base_name }}"})
+    rendered = evaluate_in_role(tmp_path, "base", inventory, {"file": "etc/hosts.j2", "name": "{{ __base_name }}"})
     assert rendered["name"] == hostname
     for number, line in enumerate(lines, 1):
         assert f"\n10.0.{number}.11 {line}\n" in rendered["file"]
@@ -44,7 +44,7 @@ def test_sshd_denies_administrators_who_are_no_longer_declared(
     """molecule/base/faults/test_base_faults.py tests the effect on a real sshd."""
     templates = {"file": "etc/ssh/sshd_config.d/10-holdfast.conf.j2"}
     role_vars = {"base_users": users, "base_deploy_user": "", "__base_host_keys": {"files": []}}
-    rendered = shown(tmp_path, "base", site("etcd"), templates, **role_vars)
+    rendered = evaluate_in_role(tmp_path, "base", site("etcd"), templates, **role_vars)
     assert rendered["file"].endswith(f"Match Group holdfast-administrators User {expected}\nDenyUsers *\n")
 
 
@@ -54,7 +54,7 @@ def test_sshd_denies_administrators_who_are_no_longer_declared(
         ({}, []),
         ({"base_ssh_others": "no"}, ["AllowUsers ann bob"]),
         ({"base_ssh_others": False, "ansible_user": "run"}, ["AllowUsers ann bob run"]),
-        ({"base_ssh_others": False, "__base_asked": {"stdout": "run"}}, ["AllowUsers ann bob run"]),
+        ({"base_ssh_others": False, "__base_login_result": {"stdout": "run"}}, ["AllowUsers ann bob run"]),
     ],
 )
 def test_allow_users_is_set_only_when_base_ssh_others_is_false(
@@ -62,7 +62,7 @@ def test_allow_users_is_set_only_when_base_ssh_others_is_false(
 ) -> None:
     templates = {"file": "etc/ssh/sshd_config.d/10-holdfast.conf.j2"}
     user_vars = {"base_users": {"bob": {"keys": []}, "ann": {"keys": []}}, "__base_host_keys": {"files": []}}
-    rendered = shown(tmp_path, "base", site("etcd"), templates, **user_vars, **role_vars)
+    rendered = evaluate_in_role(tmp_path, "base", site("etcd"), templates, **user_vars, **role_vars)
     assert re.findall(r"^AllowUsers.*$", rendered["file"].partition("\nMatch")[0], re.M) == expected
 
 
@@ -80,7 +80,7 @@ def test_sshd_and_firewall_follow_a_changed_ssh_port(
     """The port that Ansible connects to stays open until Ansible uses the new port."""
     templates = {"sshd": "etc/ssh/sshd_config.d/10-holdfast.conf.j2", "firewall": "etc/nftables.d/holdfast.nft.j2"}
     role_vars = {"base_deploy_user": "", "__base_host_keys": {"files": []}} | variables
-    rendered = shown(tmp_path, "base", site("etcd"), templates, **role_vars)
+    rendered = evaluate_in_role(tmp_path, "base", site("etcd"), templates, **role_vars)
     assert re.findall(r"^Port (\d+)$", rendered["sshd"], re.M) == [str(port) for port in ports]
     assert re.findall(r"192\.0\.2\.0/24 } tcp dport (\d+) accept", rendered["firewall"]) == [
         str(port) for port in ports or [22]

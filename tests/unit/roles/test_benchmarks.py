@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.roles import ROOT, shown, site
+from tests.roles import ROOT, evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
@@ -36,7 +36,9 @@ SETTINGS = {
 def test_roles_apply_the_settings_of_controls_documented_as_kept(tmp_path: Path) -> None:
     written = set()
     for role, (inventory, *expressions) in SETTINGS.items():
-        for settings in shown(tmp_path / role, role, inventory, dict(zip("abcd", expressions, strict=False))).values():
+        for settings in evaluate_in_role(
+            tmp_path / role, role, inventory, dict(zip("abcd", expressions, strict=False))
+        ).values():
             written |= {f"{name}: {value}".lower().strip() for name, value in settings.items()}
     documented = {setting.strip().lower() for row in KEPT for setting in re.findall(r"`([\w-]+: .+?)`", row)}
     assert len(documented) > 20

@@ -55,7 +55,7 @@ def refused(
 @pytest.mark.parametrize("service", ["etcd", "rabbitmq", "redis"])
 def test_bootstrap_is_refused_if_it_could_create_a_second_cluster(tmp_path: Path, service: str) -> None:
     """See docs/services/<service>.md, "Bootstrap and joining"."""
-    form = f"{service}/tasks/main/form.yml"
+    form = f"{service}/tasks/main/bootstrap.yml"
 
     def host(standing: str) -> dict[str, Any]:
         return {f"__{service}_member": {"standing": standing, "asked": True}, f"{service}_members": MEMBERS}

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 from tests.unit.roles.test_alerts import promtool
 
 pytestmark = pytest.mark.ansible
@@ -27,7 +27,7 @@ QUERIES = "etc/holdfast/grafana/queries.yml"
 
 def test_data_sources_are_provisioned_for_logs_and_traces(tmp_path: Path) -> None:
     services = ("alertmanager", "prometheus", "elasticsearch", "logs", "jaeger", "grafana")
-    rendered = shown(tmp_path, "grafana", site(*services), {SOURCES: f"{SOURCES}.j2"}, grafana_logs="yes")
+    rendered = evaluate_in_role(tmp_path, "grafana", site(*services), {SOURCES: f"{SOURCES}.j2"}, grafana_logs="yes")
     sources = {entry["uid"]: entry for entry in yaml.safe_load(rendered[SOURCES])["datasources"]}
     assert {entry["type"] for entry in sources.values()} == {"prometheus", "elasticsearch", "jaeger"}
     assert sources["logs-db2"]["url"] == "https://10.0.2.11:9200"
@@ -44,7 +44,7 @@ def test_settings_data_sources_dashboards_and_queries_are_rendered(tmp_path: Pat
     export = {"title": "Shop", "panels": [{"datasource": "${DS}", "legendFormat": "{{host}}"}]}
     inputs = {"__inputs": [{"name": "DS", "pluginId": "prometheus"}]}
     (tmp_path / "shop.json").write_text(json.dumps(export | inputs), encoding="utf-8")
-    rendered = shown(
+    rendered = evaluate_in_role(
         tmp_path,
         "grafana",
         site(*SERVICES),

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
@@ -20,7 +20,7 @@ def test_kong_config_is_rendered_for_a_virtual_ip_and_a_deck_file(tmp_path: Path
     file.write_text("_format_version: '3.0'\nservices: [{name: shop, url: 'http://a', tags: ['{{ a }}']}]\n")
     templates = {"conf": "etc/kong/kong.conf.j2", "served": "{{ __kong_entities.text }}"}
     role_vars = {"kong_deck_files": str(file), "kong_trusted_ips": "10.0.1.0/24", "kong_admin_remote": "yes"}
-    rendered = shown(tmp_path, "kong", site("kong", "keepalived"), templates, **role_vars)
+    rendered = evaluate_in_role(tmp_path, "kong", site("kong", "keepalived"), templates, **role_vars)
     assert {
         "proxy_listen = 0.0.0.0:8443 ssl http2 reuseport backlog=16384",
         "status_listen = 0.0.0.0:8100 ssl",

@@ -56,7 +56,7 @@ def test_restart_removes_the_generated_conflist_for_a_custom_cni_plugin(conflist
 
 def test_containerd_loads_additional_runtimes_from_conf_d(tmp_path: Path) -> None:
     """Uses the real containerd binary, which is available on a machine that has built the mirror."""
-    binaries = sorted(mirror.default().glob("containerd-*-programs-*/containerd"))
+    binaries = sorted(mirror.resolve_directory().glob("containerd-*-programs-*/containerd"))
     if not binaries:
         pytest.skip("the mirror of this machine has no containerd: make mirror NAMES=containerd")
     environment = jinja2.Environment(trim_blocks=True, autoescape=False)  # noqa: S701 - TOML, no HTML

@@ -9,14 +9,16 @@ from pathlib import Path
 
 import pytest
 
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
 
 def test_loki_applies_the_declared_retention_and_disables_deletion(tmp_path: Path) -> None:
     role_vars = {"loki_storage": {"s3": {"bucketnames": "logs"}}, "loki_keep": {"long": "12w", "short": "3"}}
-    rendered = shown(tmp_path, "loki", site("loki"), {"all": "{{ __loki_configuration }}"}, **role_vars)["all"]
+    rendered = evaluate_in_role(tmp_path, "loki", site("loki"), {"all": "{{ __loki_configuration }}"}, **role_vars)[
+        "all"
+    ]
     limits = rendered["limits_config"]
     assert limits["retention_period"] == "2016h"
     assert [stream["period"] for stream in limits["retention_stream"]] == ["72h", "8760h"]
@@ -35,7 +37,7 @@ def test_collector_parses_units_and_flags_paths_unsafe_for_systemd(tmp_path: Pat
         "search": "{{ __collector_search_loki }}",
         "slow": "{{ __collector_sampling.policies[1].latency.threshold_ms }}",
     }
-    rendered = shown(tmp_path, "collector", site("loki"), expressions, **role_vars)
+    rendered = evaluate_in_role(tmp_path, "collector", site("loki"), expressions, **role_vars)
     assert rendered["invalid"] == invalid
     assert [path for path in rendered["mounts"] if path.startswith("/var")] == ["/var/logs/shop"]
     assert rendered["search"]["members"]["db2"] == "https://10.0.2.11:3100"

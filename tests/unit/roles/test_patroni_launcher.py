@@ -82,7 +82,7 @@ def launcher(monkeypatch: pytest.MonkeyPatch) -> Any:
             parent, _, child = name.rpartition(".")
             setattr(sys.modules[parent], child, module)
     monkeypatch.setattr(sys, "dont_write_bytecode", True)
-    return roles.program(LAUNCHER)
+    return roles.load_script(LAUNCHER)
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
@@ -22,7 +22,7 @@ SERVICES = ("etcd", "prometheus", "alertmanager")
 
 def files(tmp_path: Path, role: str, *names: str, services: tuple[str, ...] = SERVICES, **variables: Any) -> list[Any]:
     """Render the templates for a site of three hosts."""
-    rendered = shown(tmp_path, role, site(*services), {name: f"{name}.j2" for name in names}, **variables)
+    rendered = evaluate_in_role(tmp_path, role, site(*services), {name: f"{name}.j2" for name in names}, **variables)
     return [yaml.safe_load(rendered[name]) if name.endswith(".yml") else rendered[name] for name in names]
 
 
@@ -69,7 +69,9 @@ def test_web_and_client_configs_share_the_basic_auth_user(tmp_path: Path, role: 
     expressions = {
         name: f"{{{{ __{role}_files['/etc/holdfast/{role}/{name}.yml'].content }}}}" for name in ("web", "client")
     }
-    web, client = (yaml.safe_load(text) for text in shown(tmp_path, role, site(*SERVICES), expressions).values())
+    web, client = (
+        yaml.safe_load(text) for text in evaluate_in_role(tmp_path, role, site(*SERVICES), expressions).values()
+    )
     ((user, digest),) = web["basic_auth_users"].items()
     assert user == client["basic_auth"]["username"] == "admin"
     assert digest.startswith("$2b$10$")
@@ -128,7 +130,9 @@ def test_alerts_are_routed_to_the_default_and_heartbeat_receivers(
 
 
 def test_alertmanager_cluster_pattern_requires_all_peers(tmp_path: Path) -> None:
-    pattern = shown(tmp_path, "alertmanager", site("alertmanager"), {"all": "{{ __alertmanager_all }}"})["all"]
+    pattern = evaluate_in_role(
+        tmp_path, "alertmanager", site("alertmanager"), {"all": "{{ __alertmanager_members_pattern }}"}
+    )["all"]
     peers = [f'{{"address":"10.0.{number}.11:9094","name":"x"}}' for number in (3, 1, 2)]
     assert re.search(pattern, f'{{"peers":[{",".join(peers)}],"status":"ready"}}')
     assert not re.search(pattern, f'{{"peers":[{",".join(peers[:2])}],"status":"ready"}}')

@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
@@ -41,7 +41,9 @@ def test_override_of_a_role_managed_setting_is_rejected_by_name(
 ) -> None:
     template, services = SERVICES[role]
     stores = {"postgresql_backup_stores": [{"name": "store"}]}
-    output = shown(tmp_path, role, site(*services), {"it": template}, **{variable: overrides}, **stores)["it"]
+    output = evaluate_in_role(tmp_path, role, site(*services), {"it": template}, **{variable: overrides}, **stores)[
+        "it"
+    ]
     assert f"{variable}.{next(iter(overrides))}: the role sets this itself" in output
 
 
@@ -53,7 +55,9 @@ def test_site_postgresql_parameters_override_the_role_defaults(tmp_path: Path) -
         "archive_command": "cp %p /mnt/%f",
     }
     templates = {"all": POSTGRESQL, "file": "etc/patroni/config.yml.j2"}
-    rendered = shown(tmp_path, "postgresql", site("etcd", "postgresql"), templates, postgresql_parameters=overrides)
+    rendered = evaluate_in_role(
+        tmp_path, "postgresql", site("etcd", "postgresql"), templates, postgresql_parameters=overrides
+    )
     assert overrides.items() <= dict(rendered["all"]).items()
     assert rendered["all"]["hot_standby_feedback"] == "on"
     (local_parameters,) = re.findall(r"^  parameters: (.*)$", rendered["file"], re.M)
@@ -62,7 +66,7 @@ def test_site_postgresql_parameters_override_the_role_defaults(tmp_path: Path) -
 
 def test_pgaudit_is_appended_to_the_site_shared_preload_libraries(tmp_path: Path) -> None:
     overrides = {"postgresql_audit": "ddl, role", "postgresql_parameters": {"shared_preload_libraries": "timescaledb"}}
-    rendered = shown(tmp_path, "postgresql", site("etcd", "postgresql"), {"all": POSTGRESQL}, **overrides)
+    rendered = evaluate_in_role(tmp_path, "postgresql", site("etcd", "postgresql"), {"all": POSTGRESQL}, **overrides)
     assert rendered["all"]["shared_preload_libraries"] == "timescaledb,pgaudit"
     assert rendered["all"]["pgaudit.log"] == "ddl,role"
     patroni.check({"postgresql": {"parameters": rendered["all"]}})
@@ -71,14 +75,14 @@ def test_pgaudit_is_appended_to_the_site_shared_preload_libraries(tmp_path: Path
 def test_pgaudit_is_installed_even_when_auditing_is_off(tmp_path: Path) -> None:
     """A run with --limit enables pgaudit on all members, and a member without the package would fail to restart."""
     templates = {"members": "{{ __postgresql_packages }}", "drill": "{{ __postgresql_server_packages }}"}
-    rendered = shown(tmp_path, "postgresql", site("etcd", "postgresql"), templates)
+    rendered = evaluate_in_role(tmp_path, "postgresql", site("etcd", "postgresql"), templates)
     assert ["postgresql-17-pgaudit" in packages for packages in rendered.values()] == [True, True]
 
 
 def test_quotes_in_a_pgbouncer_password_are_escaped(tmp_path: Path) -> None:
     """pgbouncer.org, Authentication file format: a double quote is written twice."""
     template = {"file": "etc/pgbouncer/userlist.txt.j2"}
-    rendered = shown(
+    rendered = evaluate_in_role(
         tmp_path, "postgresql", site("etcd", "postgresql"), template, postgresql_pgbouncer_password='q"uo"te'
     )
     assert rendered["file"].endswith(' "q""uo""te"\n')
@@ -88,7 +92,7 @@ def test_special_characters_in_redis_passwords_are_quoted(tmp_path: Path) -> Non
     """A root shell sources one of the files."""
     templates = {"shell": "etc/holdfast/redis/cli.env.j2", "server": "etc/redis/holdfast-running.conf.j2"}
     passwords = {"redis_admin_passwords": ["fish&chips 'n' 5"], "redis_replica_password": 'k9 "plum\\é'}
-    rendered = shown(tmp_path, "redis", site("redis"), templates, **passwords)
+    rendered = evaluate_in_role(tmp_path, "redis", site("redis"), templates, **passwords)
     (tmp_path / "cli.env").write_text(rendered["shell"])
     script = f'. {tmp_path}/cli.env; printf %s "$REDISCLI_AUTH"'
     result = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True)
@@ -99,7 +103,7 @@ def test_special_characters_in_redis_passwords_are_quoted(tmp_path: Path) -> Non
 def test_special_characters_in_the_etcd_root_password_are_quoted(tmp_path: Path) -> None:
     """systemd parses the file with shell quoting rules."""
     template = {"file": "etc/holdfast/etcd/etcdctl.env.j2"}
-    rendered = shown(tmp_path, "etcd", site("etcd"), template, etcd_root_password="fish&chips 'n' \\ 5")
+    rendered = evaluate_in_role(tmp_path, "etcd", site("etcd"), template, etcd_root_password="fish&chips 'n' \\ 5")
     (tmp_path / "env").write_text(rendered["file"])
     script = f'. {tmp_path}/env; printf %s "$ETCDCTL_USER"'
     result = subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True)
@@ -118,7 +122,9 @@ def test_initial_rabbitmq_password_is_quoted_or_rejected(tmp_path: Path, passwor
     template = {"file": "etc/rabbitmq/conf.d/10-first-start.conf.j2"}
     assert (
         output
-        in shown(tmp_path, "rabbitmq", site("etcd", "rabbitmq"), template, rabbitmq_admin_password=password)["file"]
+        in evaluate_in_role(tmp_path, "rabbitmq", site("etcd", "rabbitmq"), template, rabbitmq_admin_password=password)[
+            "file"
+        ]
     )
 
 
@@ -141,7 +147,10 @@ def test_roles_accept_raw_values_from_a_plain_inventory(
     tmp_path: Path, role: str, file: str, overrides: dict[str, Any], line: str
 ) -> None:
     """Nothing normalizes the variables of a plain inventory before the role reads them."""
-    assert line in shown(tmp_path, role, PLAIN_INVENTORY, {"file": f"etc/{file}"}, **overrides)["file"].splitlines()
+    assert (
+        line
+        in evaluate_in_role(tmp_path, role, PLAIN_INVENTORY, {"file": f"etc/{file}"}, **overrides)["file"].splitlines()
+    )
 
 
 @pytest.mark.parametrize(("members", "probe"), [(1, "/primary"), (3, "/replica?lag=16MB")])
@@ -151,5 +160,5 @@ def test_replica_port_routes_to_the_primary_only_in_a_one_member_cluster(
     """A single member must serve the replica port, or read-only clients would have no backend."""
     inventory = site("etcd", "postgresql")
     del inventory["pools"]["data"]["hosts"][members:]
-    rendered = shown(tmp_path, "postgresql", inventory, {"file": "etc/haproxy/haproxy.cfg.j2"})
+    rendered = evaluate_in_role(tmp_path, "postgresql", inventory, {"file": "etc/haproxy/haproxy.cfg.j2"})
     assert re.findall(r"uri (\S+)", rendered["file"]) == ["/primary", probe]

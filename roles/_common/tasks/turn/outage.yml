@@ -43,7 +43,7 @@
     - name: Run the service-specific switchovers
       ansible.builtin.include_tasks: handover.yml
       loop: "{{ __common_turn.switchover | dict2items }}"
-      loop_control: {loop_var: __common_led}
+      loop_control: {loop_var: __common_switchover_service}
       vars:
         switchover_to: ""
 

@@ -3,7 +3,7 @@
   ansible.builtin.include_tasks: handover.yml
   when: turn_plan.role | length > 0
   vars:
-    __common_led: {key: "{{ turn_plan.service }}", value: "{{ turn_plan.role }}"}
+    __common_switchover_service: {key: "{{ turn_plan.service }}", value: "{{ turn_plan.role }}"}
 
 - name: Transfer the leadership under the cluster lock
   holdfast.platform.rollout:

@@ -18,7 +18,7 @@
     __elasticsearch_reports: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__elasticsearch_host') + __elasticsearch_outside.results | default([]) }}
     __elasticsearch_versions: "{{ __elasticsearch_reports | map(attribute='versions.elasticsearch', default='') | select | unique }}"
-    __elasticsearch_silent: >-
+    __elasticsearch_unreachable: >-
       {{ __elasticsearch_outside.results | default([]) | rejectattr('skip_reason', 'defined') | rejectattr('versions', 'defined') | map(attribute='item') }}
     # During an upgrade, use the newest member's version.
     __elasticsearch_package: >-
@@ -27,9 +27,9 @@
   block:
     - name: Refuse to guess the version of the cluster
       ansible.builtin.assert:
-        that: __elasticsearch_versions | length > 0 or __elasticsearch_silent | length == 0
+        that: __elasticsearch_versions | length > 0 or __elasticsearch_unreachable | length == 0
         fail_msg: >-
-          Elasticsearch was not installed, because the version of the cluster is unknown: {{ __elasticsearch_silent | join(', ') }} cannot be queried.
+          Elasticsearch was not installed, because the version of the cluster is unknown: {{ __elasticsearch_unreachable | join(', ') }} cannot be queried.
           Start these hosts, or remove them from the inventory
         quiet: true
 

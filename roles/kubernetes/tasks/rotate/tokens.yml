@@ -8,7 +8,7 @@
   when: inventory_hostname == ansible_play_hosts[0]
   ignore_unreachable: true
   any_errors_fatal: false
-  register: __kubernetes_answers
+  register: __kubernetes_pings
 
 - name: Replace the tokens that the old key signed
   module_defaults:
@@ -16,12 +16,12 @@
       old: "{{ __kubernetes_service_account_public[1:] }}"
   run_once: true
   vars:
-    __kubernetes_answering: "{{ __kubernetes_answers.results | rejectattr('unreachable', 'defined') | map(attribute='item') }}"
+    __kubernetes_reachable: "{{ __kubernetes_pings.results | rejectattr('unreachable', 'defined') | map(attribute='item') }}"
   block:
     - name: Make kubelets fetch new tokens
       holdfast.platform.kubernetes_tokens:
         state: asked
-      loop: "{{ __kubernetes_answering }}"
+      loop: "{{ __kubernetes_reachable }}"
       delegate_to: "{{ item }}"
 
     - name: Reissue the tokens stored in Secrets
@@ -31,5 +31,5 @@
     - name: Wait for workloads to load the new tokens
       holdfast.platform.kubernetes_tokens:
         state: renewed
-      loop: "{{ __kubernetes_answering }}"
+      loop: "{{ __kubernetes_reachable }}"
       delegate_to: "{{ item }}"

@@ -8,4 +8,4 @@
   holdfast.platform.bundle:
     name: postgresql-drill
     keep: 1
-    files: "{{ __postgresql_drill_none }}"
+    files: "{{ __postgresql_drill_disabled_files }}"

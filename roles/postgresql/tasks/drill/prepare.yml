@@ -1,12 +1,12 @@
 ---
 - name: Install the packages
   holdfast.platform.packages:
-    names: "{{ __postgresql_server_packages + __postgresql_drill_of.postgresql_packages | default([]) | holdfast.platform.listed }}"
+    names: "{{ __postgresql_server_packages + __postgresql_drill_member_vars.postgresql_packages | default([]) | holdfast.platform.listed }}"
     before: "{{ __postgresql_before_packages }}"
 
 - name: Configure the repositories
   holdfast.platform.bundle:
     name: postgresql-drill
-    files: "{{ __postgresql_drill_none | combine(__postgresql_drill_files) }}"
+    files: "{{ __postgresql_drill_disabled_files | combine(__postgresql_drill_files) }}"
     directories:
       /var/lib/holdfast/postgresql-backup: {owner: postgres, group: postgres, mode: "0755"}

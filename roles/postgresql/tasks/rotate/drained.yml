@@ -1,21 +1,21 @@
 ---
 - name: Wait until no member is connected as an old user
   holdfast.platform.postgresql_sessions:
-    roles: "{{ __postgresql_old_own }}"
+    roles: "{{ __postgresql_old_internal_users }}"
     pooler_port: "{{ postgresql_pooled_port }}"
     timeout: "{{ postgresql_rotation_drain }}"
     local: true
-  when: __postgresql_old_own | length > 0
+  when: __postgresql_old_internal_users | length > 0
   vars:
-    __postgresql_old_own: "{{ lookup('holdfast.platform.postgresql_roles', __postgresql_roles, drained=true) }}"
+    __postgresql_old_internal_users: "{{ lookup('holdfast.platform.postgresql_roles', __postgresql_roles, drained=true) }}"
 
 # Patroni reloads its configuration file at the end of an HA loop cycle.
 - name: Log in with the new credentials from this member
   holdfast.platform.credentials:
     state: accepted
     credentials: "{{ lookup('holdfast.platform.credentials', __postgresql_logins, phase='drained') }}"
-  register: __postgresql_in
-  until: __postgresql_in is succeeded
+  register: __postgresql_login_check
+  until: __postgresql_login_check is succeeded
   retries: 10
   delay: "{{ postgresql_loop_wait }}"
 

@@ -12,7 +12,7 @@ import pytest
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.holdfast.platform.plugins.filter.backup_files import FilterModule
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 
 STORE = {
     "name": "backup-a1",

@@ -22,7 +22,7 @@ SERVERS = {"control-a1": "https://10.0.1.11:6443", "control-b1": "https://10.0.2
 
 def new_ca() -> str:
     key = ec.generate_private_key(ec.SECP256R1())
-    return authority.key_pem(key) + authority.own_certificate(key)
+    return authority.key_pem(key) + authority.self_signed_certificate(key)
 
 
 def test_client_certificate_has_the_user_groups_and_expiry() -> None:

@@ -12,23 +12,23 @@ import pytest
 import yaml
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.lookup.consul_lock import naming
+from ansible_collections.holdfast.platform.plugins.lookup.consul_lock import lock_file_for
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
 
 
 def test_running_cluster_version_is_found_in_the_mirror(tmp_path: Path) -> None:
     """The site's lock file follows the manual: it has a newer version and no `build`."""
-    (shipped,) = lock.load().chosen(["consul"])
+    (shipped,) = lock.load().select(["consul"])
     document, site = yaml.safe_load(lock.LOCK.read_text()), tmp_path / "site.yml"
     document["artifacts"] = {"consul": {**document["artifacts"]["consul"], "version": "1.99.0"}}
     del document["artifacts"]["consul"]["build"]
     site.write_text(yaml.safe_dump(document))
-    assert naming("1.99.0", site, tmp_path, tmp_path) == site
+    assert lock_file_for("1.99.0", site, tmp_path, tmp_path) == site
     with pytest.raises(AnsibleError, match=f"names 1.99.0 and the mirror has no {shipped.version}"):
-        naming(shipped.version, site, tmp_path, tmp_path)
-    artifact_directory = mirror.Mirror(tmp_path, "amd64", "build").place(shipped)
+        lock_file_for(shipped.version, site, tmp_path, tmp_path)
+    artifact_directory = mirror.Mirror(tmp_path, "amd64", "build").directory_for(shipped)
     artifact_directory.mkdir()
     (artifact_directory / mirror.RECORD).write_text(
         json.dumps({"archive": {"file": "consul.tar", "sha256": "0", "size": 1}})
     )
-    assert lock.load(naming(shipped.version, site, tmp_path, tmp_path)).chosen(["consul"]) == [shipped]
+    assert lock.load(lock_file_for(shipped.version, site, tmp_path, tmp_path)).select(["consul"]) == [shipped]

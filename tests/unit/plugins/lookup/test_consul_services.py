@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.lookup.consul_services import offer, starting_healthy
+from ansible_collections.holdfast.platform.plugins.lookup.consul_services import service_definition, with_passing_checks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 
 HOST = {"name": "data-a1", "address": "10.77.1.11", "zone": "a", "fqdn": "data-a1.lab.internal"}
@@ -34,16 +34,16 @@ def test_service_is_registered_with_its_client_port_and_health_check(
     name: str, port: int, check: dict[str, Any]
 ) -> None:
     service = load().service(name)
-    found = offer(service, HOST, {port.name: port.number for port in service.ports.values()})
+    found = service_definition(service, HOST, {port.name: port.number for port in service.ports.values()})
     check_defaults = {"interval": "10s", "timeout": "5s", "status": "passing"}
     assert found == {"port": port, "checks": [{"name": "serves", **check_defaults, **check}]}
 
 
 def test_service_without_login_or_probe_is_not_registered() -> None:
-    assert offer(load().service("node_exporter"), HOST, {"metrics": 9100}) == {}
+    assert service_definition(load().service("node_exporter"), HOST, {"metrics": 9100}) == {}
 
 
 def test_declared_checks_start_as_passing_unless_ttl_or_status_is_set() -> None:
     unchanged_checks = [{"ttl": "30s"}, {"tcp": "a:1", "status": "critical"}]
-    found = starting_healthy({"port": 1, "checks": [{"tcp": "a:1"}, *unchanged_checks]})
+    found = with_passing_checks({"port": 1, "checks": [{"tcp": "a:1"}, *unchanged_checks]})
     assert found == {"port": 1, "checks": [{"tcp": "a:1", "status": "passing"}, *unchanged_checks]}

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.lookup.credentials import key_of
+from ansible_collections.holdfast.platform.plugins.lookup.credentials import api_key_declaration
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret, SecretsError
 
 ENTRY = {"secret": "elasticsearch/shop", "path": "/etc/shop/key.json", "api_key": {"expiration": "90d"}}
 
 
 def test_api_key_is_named_after_its_host_and_file() -> None:
-    found = key_of("app-c1", ENTRY, Secret("x", "", policy=Policy(rotation="alternate")))
+    found = api_key_declaration("app-c1", ENTRY, Secret("x", "", policy=Policy(rotation="alternate")))
     assert found == {"expiration": "90d", "name": "app-c1:/etc/shop/key.json"}
 
 
 def test_api_key_requires_a_secret_with_alternating_users() -> None:
     with pytest.raises(SecretsError, match="elasticsearch/shop: an API key changes with its user"):
-        key_of("app-c1", ENTRY, Secret("x", "", policy=Policy(rotation="replace")))
+        api_key_declaration("app-c1", ENTRY, Secret("x", "", policy=Policy(rotation="replace")))

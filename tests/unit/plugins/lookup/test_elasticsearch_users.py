@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ansible_collections.holdfast.platform.plugins.lookup.elasticsearch_users import leaving
+from ansible_collections.holdfast.platform.plugins.lookup.elasticsearch_users import draining_secrets
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Journal, Policy, Secret
 
@@ -26,4 +26,4 @@ def test_run_waits_only_for_the_secrets_it_is_about_to_drain() -> None:
         "elasticsearch/theirs": Secret("new", "", policy=POLICY, journal=replace(journal, controller="other")),
     }
     declared = {name.partition("/")[2]: {"secret": name} for name in secrets}
-    assert leaving(declared, secrets.__getitem__) == {"elasticsearch/shop": 1795255200.0}
+    assert draining_secrets(declared, secrets.__getitem__) == {"elasticsearch/shop": 1795255200.0}

@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.handed_out import handed_out
-from tests.runs import good
+from tests.awx_inventory import write_awx_inventory
+from tests.runs import assert_succeeded
 
 pytestmark = pytest.mark.ansible
 
@@ -65,8 +65,8 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
     for name, text in {**FILES, "job/hosts": ""}.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         (directory / name).write_text(text, encoding="utf-8")
-    listing = good(run("ansible-inventory", "-i", directory / "site.yml", "--list", "--export"))
-    handed_out(listing, ["door1"], directory / "job/hosts")
+    listing = assert_succeeded(run("ansible-inventory", "-i", directory / "site.yml", "--list", "--export"))
+    write_awx_inventory(listing, ["door1"], directory / "job/hosts")
     return directory
 
 
@@ -76,7 +76,7 @@ def run_lookups(inventory: Path, roles: Path) -> subprocess.CompletedProcess[str
 
 @pytest.mark.parametrize("inventory", ["site.yml", "job/hosts"])
 def test_lookups_see_the_variables_of_omitted_hosts(site: Path, inventory: str) -> None:
-    output = good(run_lookups(site / inventory, site / "roles"))
+    output = assert_succeeded(run_lookups(site / inventory, site / "roles"))
     assert json.loads(output.partition("=>")[2])["msg"] == [{"db1": "a of db1", "db2": "own", "db3": "file"}, ["door1"]]
 
 
@@ -88,4 +88,4 @@ def test_job_without_the_role_of_a_site_service_is_refused(site: Path) -> None:
 
 def test_collector_play_is_included_when_the_logs_hosts_are_omitted(site: Path) -> None:
     listing = run("ansible-playbook", "-i", site / "job/hosts", "playbooks/site.yml", "--list-hosts")
-    assert "TAGS: [collector]" in good(listing)
+    assert "TAGS: [collector]" in assert_succeeded(listing)

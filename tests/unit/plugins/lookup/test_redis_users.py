@@ -9,14 +9,18 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.lookup.redis_users import COMMANDS, SHARED, _user
+from ansible_collections.holdfast.platform.plugins.lookup.redis_users import (
+    COMMANDS,
+    DENIED_GLOBAL_COMMANDS,
+    _build_user,
+)
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 
 
 @pytest.mark.parametrize(
     ("declaration", "commands"),
     [
-        pytest.param({"keys": ["shop:*"]}, [*COMMANDS, *SHARED], id="key prefix"),
+        pytest.param({"keys": ["shop:*"]}, [*COMMANDS, *DENIED_GLOBAL_COMMANDS], id="key prefix"),
         pytest.param({"keys": ["*"]}, [*COMMANDS], id="all keys"),
         pytest.param({"keys": ["shop:*"], "commands": ["+@read"]}, ["+@read"], id="explicit commands"),
     ],
@@ -24,4 +28,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 def test_default_acl_denies_global_commands_unless_user_has_all_keys(
     declaration: dict[str, Any], commands: list[str]
 ) -> None:
-    assert _user("shop", {"secret": "redis/shop", **declaration}, lambda _: Secret("x", ""))["commands"] == commands
+    assert (
+        _build_user("shop", {"secret": "redis/shop", **declaration}, lambda _: Secret("x", ""))["commands"] == commands
+    )

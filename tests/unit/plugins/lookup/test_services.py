@@ -189,7 +189,7 @@ def test_lookups_on_a_non_member_host_in_a_site_without_secrets(tmp_path: Path) 
 def test_own_flag_of_a_postgresql_role_accepts_boolean_strings() -> None:
     secret = Secret(current="right", created="2026-11-21T09:00:00Z", policy=Policy(rotation="alternate"))
     expanded = {
-        own: postgresql_roles._expanded({"x": {"secret": "a/b", "own": own}}, lambda _: secret)
+        own: postgresql_roles._expand_roles({"x": {"secret": "a/b", "own": own}}, lambda _: secret)
         for own in (False, "no", True, "yes")
     }
     assert expanded[False] == expanded["no"] != expanded[True] == expanded["yes"]

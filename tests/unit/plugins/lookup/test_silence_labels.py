@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.roles import shown, site
+from tests.roles import evaluate_in_role, site
 
 pytestmark = pytest.mark.ansible
 
@@ -23,7 +23,9 @@ def test_unknown_label_values_are_rejected_unless_check_is_disabled(tmp_path: Pa
         "unknown": "{'host': 'db1,db9', 'zone': 'x', 'service': 'postgres'}",
         "ended": "{'host': 'db9'}, check=false",
     }
-    found = shown(tmp_path, "alertmanager", SITE, {name: LOOKUP.format(case) for name, case in cases.items()})
+    found = evaluate_in_role(
+        tmp_path, "alertmanager", SITE, {name: LOOKUP.format(case) for name, case in cases.items()}
+    )
     assert found["several"] == {"host": ["db1", "db2"], "service": ["postgresql"]}
     assert found["ended"] == {"host": ["db9"]}
     for message in ('("db9"): the site has no such host', "no such zone", "no such service; did you mean 'postgresql'"):
@@ -32,5 +34,5 @@ def test_unknown_label_values_are_rejected_unless_check_is_disabled(tmp_path: Pa
 
 def test_extra_prometheus_jobs_can_be_silenced(tmp_path: Path) -> None:
     templates = {"own": LOOKUP.format("{'service': 'switch'}")}
-    found = shown(tmp_path, "alertmanager", SITE, templates, prometheus_extra_jobs=[{"job_name": "switch"}])
+    found = evaluate_in_role(tmp_path, "alertmanager", SITE, templates, prometheus_extra_jobs=[{"job_name": "switch"}])
     assert found["own"] == {"service": ["switch"]}

@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from tests.handed_out import handed_out
+from tests.awx_inventory import write_awx_inventory
 
 pytestmark = pytest.mark.ansible
 
@@ -147,7 +147,7 @@ def test_site_includes_omitted_hosts_and_excludes_other_inventories(tmp_path: Pa
         return process.stdout
 
     listing = run(bin_directory / "ansible-inventory", "-i", site, "--list", "--export")
-    script = handed_out(listing, ["db1", "db2"], job / "hosts")
+    script = write_awx_inventory(listing, ["db1", "db2"], job / "hosts")
     lookups = {
         "site": "{{ lookup('holdfast.platform.hosts', 'site') }}",
         "etcd": "{{ lookup('holdfast.platform.hosts', 'etcd') }}",

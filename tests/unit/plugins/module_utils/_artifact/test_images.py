@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import images as artifact_images
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 
 CTR_OUTPUT = """\
 REF                          TYPE                                  DIGEST          SIZE    PLATFORMS   LABELS
@@ -59,26 +59,35 @@ def test_image_is_present_when_reference_and_id_match(
     listed: Mapping[str, str] | None, id_: str, present: bool
 ) -> None:
     image = artifact_images.Image("pause", "registry.example/pause:3", id_)
-    assert artifact_images.lacking([image], listed) == ([] if present else [image])
+    assert artifact_images.find_missing([image], listed) == ([] if present else [image])
 
 
 def test_image_pinned_by_digest_is_matched_by_digest() -> None:
     specs = [{"name": "pause", "reference": "registry.example/pause:3", "digest": "sha256:manifest", "offers": {}}]
-    assert artifact_images.lacking(artifact_images.wanted(specs, "amd64"), artifact_images.parse(CTR_OUTPUT)) == []
+    assert (
+        artifact_images.find_missing(artifact_images.from_payload(specs, "amd64"), artifact_images.parse(CTR_OUTPUT))
+        == []
+    )
     specs[0]["digest"] = "sha256:other"
-    assert artifact_images.lacking(artifact_images.wanted(specs, "amd64"), artifact_images.parse(CTR_OUTPUT)) != []
+    assert (
+        artifact_images.find_missing(artifact_images.from_payload(specs, "amd64"), artifact_images.parse(CTR_OUTPUT))
+        != []
+    )
 
 
 def test_image_missing_from_the_mirror_is_refused_unless_pull_is_set() -> None:
     specs = [
         {"name": "pause", "reference": "registry.example/pause:3", "offers": {"arm64": {"id": "i", "sha256": "s"}}}
     ]
-    (mirrored,), (unmirrored,) = artifact_images.wanted(specs, "arm64"), artifact_images.wanted(specs, "amd64")
+    (mirrored,), (unmirrored,) = (
+        artifact_images.from_payload(specs, "arm64"),
+        artifact_images.from_payload(specs, "amd64"),
+    )
     assert (mirrored.sha256, unmirrored.sha256) == ("s", "")
-    artifact_images.insist([mirrored], "arm64", pull=False)
-    artifact_images.insist([unmirrored], "amd64", pull=True)
+    artifact_images.require_available([mirrored], "arm64", pull=False)
+    artifact_images.require_available([unmirrored], "amd64", pull=True)
     with pytest.raises(Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; fill it"):
-        artifact_images.insist([unmirrored], "amd64", pull=False)
+        artifact_images.require_available([unmirrored], "amd64", pull=False)
 
 
 class Containerd:
@@ -88,20 +97,20 @@ class Containerd:
         self.calls: list[Sequence[str]] = []
         self.rows = ["REF TYPE DIGEST"]
 
-    def run(self, argv: Sequence[str], **_: Any) -> Done:
+    def run(self, argv: Sequence[str], **_: Any) -> CommandResult:
         ctr_args = argv[len(artifact_images.CTR) :]
         if ctr_args[1] != "ls":
             self.calls.append(ctr_args[1:])
             name = Path(ctr_args[-1]).read_text() if ctr_args[1] == "import" else ctr_args[-1]
             self.rows += [f"{name} type {name}", f"sha256:{name} type {name}"]
-        return Done(0, "\n".join(self.rows), "")
+        return CommandResult(0, "\n".join(self.rows), "")
 
 
 @pytest.fixture
 def containerd(monkeypatch: pytest.MonkeyPatch) -> Containerd:
     fake = Containerd()
     monkeypatch.setattr(artifact_images, "run", fake.run)
-    monkeypatch.setattr(artifact_images, "SEEN", 0)
+    monkeypatch.setattr(artifact_images, "IMPORT_TIMEOUT", 0)
     return fake
 
 
@@ -113,9 +122,9 @@ def archive(directory: Path, name: str) -> artifact_images.Image:
 
 def test_archives_are_imported_and_other_images_are_pulled(tmp_path: Path, containerd: Containerd) -> None:
     images = [archive(tmp_path, "one"), artifact_images.Image("two", "registry.example/two:1")]
-    artifact_images.bring(images, {})
+    artifact_images.install(images, {})
     assert [call[0] for call in containerd.calls] == ["import", "pull"]
-    assert artifact_images.lacking(images, artifact_images.found()) == []
+    assert artifact_images.find_missing(images, artifact_images.list_installed()) == []
 
 
 def test_nothing_is_imported_when_an_archive_is_corrupt(tmp_path: Path, containerd: Containerd) -> None:
@@ -124,15 +133,15 @@ def test_nothing_is_imported_when_an_archive_is_corrupt(tmp_path: Path, containe
     with pytest.raises(
         Failed, match=r"two: .*two\.image\.tar is damaged: its sum is [0-9a-f]{64}, expected [0-9a-f]{64}"
     ):
-        artifact_images.bring(images, {})
+        artifact_images.install(images, {})
     assert containerd.calls == []
     Path(images[1].url).unlink()
     with pytest.raises(Failed, match=r"two: .*two\.image\.tar: .*No such file"):
-        artifact_images.bring(images, {})
+        artifact_images.install(images, {})
 
 
 def test_import_fails_when_the_expected_id_is_not_listed(tmp_path: Path, containerd: Containerd) -> None:
     (other,) = [archive(tmp_path, "one")]
     image = artifact_images.Image("one", "one", "sha256:expected", other.sha256)
     with pytest.raises(Failed, match="one: imported, and containerd does not show it with the id"):
-        artifact_images.bring([image], {other.sha256: other.url})
+        artifact_images.install([image], {other.sha256: other.url})

@@ -52,7 +52,7 @@ class Site:
         return artifact.Host(machine, self.files, self.root)
 
     def apply(self, *wanted: dict[str, Any], keep: int = 2) -> list[artifact.Step]:
-        steps = self.host().plan([artifact.Wanted.of(spec) for spec in wanted])
+        steps = self.host().plan([artifact.ArtifactSpec.from_payload(spec) for spec in wanted])
         self.host().apply(steps, keep)
         return steps
 
@@ -72,7 +72,7 @@ def site(tmp_path: Path) -> Site:
 def test_version_is_installed_and_second_run_changes_nothing(site: Site) -> None:
     wanted = site.offer("1.0.0")
     (step,) = site.apply(wanted)
-    assert (step.changed, step.fetch, artifact.changed_programs([step])) == (True, True, ["one", "two"])
+    assert (step.changed, step.fetch, artifact.changed_binaries([step])) == (True, True, ["one", "two"])
     assert site.used() == {"one": "one 1.0.0", "two": "two 1.0.0"}
     site.files.clear()  # an installed version is not downloaded again
     (step,) = site.apply(wanted)
@@ -93,7 +93,7 @@ def test_binaries_are_world_executable_despite_a_strict_umask(site: Site) -> Non
 def test_upgrade_reports_changed_binaries_and_removes_stale_links(site: Site) -> None:
     site.apply(site.offer("1.0.0", ("one", "same", "old")))
     (step,) = site.apply(site.offer("1.1.0", ("one", "same", "new")))
-    assert artifact.changed_programs([step]) == ["new", "one"]
+    assert artifact.changed_binaries([step]) == ["new", "one"]
     assert site.used() == {"one": "one 1.1.0", "same": "same", "new": "new 1.1.0"}
 
 
@@ -208,7 +208,7 @@ def test_interrupted_install_is_completed_by_the_next_run(site: Site, monkeypatc
         raise KeyboardInterrupt
 
     with monkeypatch.context() as patched:
-        patched.setattr(artifact, "_point", killed)
+        patched.setattr(artifact, "_replace_symlink", killed)
         with pytest.raises(KeyboardInterrupt):
             site.apply(wanted)
     assert site.used()["one"] == "one 1.0.0"
@@ -246,7 +246,7 @@ def test_installed_version_is_held_while_the_hold_file_exists(site: Site, tmp_pa
     hold = {"demo": str(joined)}
 
     def held(wanted: dict[str, Any]) -> dict[str, str]:
-        return site.host().held([artifact.Wanted.of(wanted)], hold)
+        return site.host().held([artifact.ArtifactSpec.from_payload(wanted)], hold)
 
     first, second = site.offer("1.0.0"), site.offer("2.0.0")
     joined.touch()

@@ -30,7 +30,7 @@ def fill(bundle_store: store.Store, number: int, *texts: str) -> None:
     for text in texts:
         bundle_store.add(wire.Content.of_bytes(text.encode()))
     bundle_store.write_generation(number, record(*texts))
-    bundle_store.put_in_force({"generation": number, "txid": "t", "made": []})
+    bundle_store.set_current({"generation": number, "txid": "t", "made": []})
 
 
 def test_new_bundle_has_no_state(tmp_path: Path) -> None:
@@ -48,7 +48,7 @@ def test_garbage_collection_keeps_recent_and_current_generations(bundle_store: s
     bundle_store.collect_garbage(2)
     assert bundle_store.numbers() == [2, 3]
     assert {text for text in "abcd" if bundle_store.has(wire.Content.of_bytes(text.encode()).sha256)} == set("bcd")
-    bundle_store.put_in_force({"generation": 2, "txid": "t", "made": []})
+    bundle_store.set_current({"generation": 2, "txid": "t", "made": []})
     bundle_store.collect_garbage(1)
     assert bundle_store.numbers() == [2, 3]  # the current generation is kept regardless of age
 
@@ -63,7 +63,7 @@ def test_garbage_collection_keeps_preexisting_files(bundle_store: store.Store) -
     fill(bundle_store, 1, "a")
     fill(bundle_store, 2, "b")
     bundle_store.collect_garbage(1)
-    assert (bundle_store.numbers(), bundle_store.found()) == ([2], record("theirs"))
+    assert (bundle_store.numbers(), bundle_store.originals()) == ([2], record("theirs"))
     assert bundle_store.has(wire.Content.of_bytes(b"theirs").sha256)
 
 
@@ -114,7 +114,7 @@ def test_host_lock_refuses_a_second_bundle(bundle_store: store.Store) -> None:
 
 def test_unchanged_cache_depends_on_managed_paths_and_state_files(bundle_store: store.Store) -> None:
     fill(bundle_store, 3, "a/b.conf")
-    bundle_store.put_in_force({"generation": 3, "txid": "t", "made": ["/etc/a", "/etc/not needed any more"]})
+    bundle_store.set_current({"generation": 3, "txid": "t", "made": ["/etc/a", "/etc/not needed any more"]})
     names = ("current", "journal.json", "pending.json", "deferred.json", "generations/3.json")
     state = [str(bundle_store.directory / name) for name in names]
-    assert bundle_store.rests_on() == ["/etc/a/b.conf", "/etc/not needed any more/", *state]
+    assert bundle_store.cache_dependencies() == ["/etc/a/b.conf", "/etc/not needed any more/", *state]

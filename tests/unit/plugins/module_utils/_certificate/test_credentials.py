@@ -16,16 +16,16 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate import credentials, logins
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.credentials import (
     Credential,
-    accepted,
+    check_accepted,
+    check_rejected,
+    ensure_present,
     parse,
-    present,
-    refused,
     write,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni_rest
 
 LOGIN = Login("postgresql", "postgresql.internal", ("10.0.0.1", "10.0.0.2"), 5000, "app", "/etc/holdfast/ca.crt")
@@ -138,10 +138,10 @@ def systemctl(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[list[str]
     """Record systemctl calls. `later.service` is not installed yet."""
     calls: list[list[str]] = []
 
-    def run(argv: list[str]) -> Done:
+    def run(argv: list[str]) -> CommandResult:
         calls.append(argv[1:])
         states = "\n\n".join(f"LoadState={'not-found' if unit == 'later.service' else 'loaded'}" for unit in argv[5:])
-        return Done(0, states if argv[1] == "show" else "", "")
+        return CommandResult(0, states if argv[1] == "show" else "", "")
 
     monkeypatch.setattr(credentials, "run", run)
     monkeypatch.setattr(member, "run", run)
@@ -155,13 +155,13 @@ def test_loaded_units_are_notified_once_and_restart_replaces_reload(systemctl: l
         credential(tmp_path, path=tmp_path / str(number), unit=unit, effect=effect)
         for number, (unit, effect) in enumerate([*units, ("", "reload")])
     ]
-    assert present(all_creds, check=False) == (True, all_creds)
+    assert ensure_present(all_creds, check=False) == (True, all_creds)
     assert [call for call in systemctl if call[0] != "show"] == [
         ["try-restart", "--", "a.service"],
         ["try-reload-or-restart", "--", "b.service"],
     ]
     systemctl.clear()
-    assert present(all_creds, check=False) == (False, [])
+    assert ensure_present(all_creds, check=False) == (False, [])
     assert not systemctl
 
 
@@ -173,13 +173,13 @@ def test_next_run_reloads_the_unit_that_a_killed_run_missed(
 
     cred = credential(tmp_path, unit="a.service")
     with monkeypatch.context() as patched, pytest.raises(KeyboardInterrupt):
-        patched.setattr(credentials, "tell", die)
-        present([cred], check=False)
-    assert present([cred], check=True) == (True, [])
+        patched.setattr(credentials, "notify_units", die)
+        ensure_present([cred], check=False)
+    assert ensure_present([cred], check=True) == (True, [])
     assert not systemctl
-    assert present([cred], check=False) == (True, [])
+    assert ensure_present([cred], check=False) == (True, [])
     assert systemctl[-1] == ["try-reload-or-restart", "--", "a.service"]
-    assert present([cred], check=False) == (False, [])
+    assert ensure_present([cred], check=False) == (False, [])
 
 
 class FakeKeys:
@@ -217,7 +217,7 @@ def test_failed_api_key_does_not_block_other_credential_files(
         }.items()
     )
     with pytest.raises(Failed, match="postgresql/app: this user may not make API keys"):
-        present([bad, json_cred, text, password], check=False)
+        ensure_present([bad, json_cred, text, password], check=False)
     assert json_cred.path.read_text() == '{"id": "i", "api_key": "k", "encoded": "aTpr"}\n'
     assert text.path.read_text() == "KEY=aTpr\n"
     assert "hunter22" in password.path.read_text()
@@ -229,10 +229,10 @@ def test_login_check_uses_the_api_key_instead_of_the_password(monkeypatch: pytes
     attempts = []
     monkeypatch.setattr(logins, "get", {"elasticsearch_key": lambda *values: attempts.append(values[1:])}.__getitem__)
     cred = credential(tmp_path, api_key=KEY, login=replace(LOGIN, kind="elasticsearch"))
-    assert accepted(cred) == f"{cred.path} has no API key: run the site"
+    assert check_accepted(cred) == f"{cred.path} has no API key: run the site"
     cred.path.parent.mkdir()
     cred.path.write_text("KEY=aWRlbnRpdHkwOnYx")
-    assert accepted(cred) == ""
+    assert check_accepted(cred) == ""
     assert attempts == [(host, "identity0", "aWRlbnRpdHkwOnYx") for host in LOGIN.hosts]
 
 
@@ -265,13 +265,13 @@ def test_login_is_checked_on_every_server(
 ) -> None:
     mock_logins(monkeypatch, dict(zip(LOGIN.hosts, outcomes, strict=True)))
     cred = credential(tmp_path, login=LOGIN)
-    assert accepted(cred) == accepted_problems
-    assert refused(cred).startswith(refused_problems)
-    assert bool(refused(cred)) == bool(refused_problems)
+    assert check_accepted(cred) == accepted_problems
+    assert check_rejected(cred).startswith(refused_problems)
+    assert bool(check_rejected(cred)) == bool(refused_problems)
 
 
 def test_credential_without_login_settings_is_not_checked(tmp_path: Path) -> None:
-    assert accepted(credential(tmp_path)) == refused(credential(tmp_path)) == ""
+    assert check_accepted(credential(tmp_path)) == check_rejected(credential(tmp_path)) == ""
 
 
 @pytest.mark.parametrize(
@@ -286,7 +286,7 @@ def test_credential_without_login_settings_is_not_checked(tmp_path: Path) -> Non
         ("patroni", patroni_rest.FailedError("no change", 400), ("", "u: app_a still gets in")),
         ("patroni", patroni_rest.FailedError("wrong password", 401), ("wrong password", "")),
         ("patroni", patroni_rest.FailedError("no certificate", 403), ("no certificate", "no certificate")),
-        ("patroni", patroni_rest.AbsentError("nobody answers"), ("nobody answers", "nobody answers")),
+        ("patroni", patroni_rest.UnreachableError("nobody answers"), ("nobody answers", "nobody answers")),
     ],
 )
 def test_etcd_and_patroni_logins_tell_rejection_from_other_errors(
@@ -315,4 +315,4 @@ def test_etcd_and_patroni_logins_tell_rejection_from_other_errors(
     monkeypatch.setattr(client, "Client", Client)
     monkeypatch.setattr(patroni_rest, "Client", Client)
     cred = credential(tmp_path, login=Login(kind, "", ("u",), 0, "", "/ca", "/certificate", "/key"))
-    assert (accepted(cred), refused(cred).split(" with")[0]) == problems
+    assert (check_accepted(cred), check_rejected(cred).split(" with")[0]) == problems

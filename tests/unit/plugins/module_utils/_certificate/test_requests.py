@@ -160,7 +160,7 @@ def bundles(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(bundle_store, "ROOT", root)
     store = bundle_store.Store("etcd", root)
     store.create()
-    store.put_in_force({"generation": 1, "txid": "x", "made": []})
+    store.set_current({"generation": 1, "txid": "x", "made": []})
     store.write_pending({"other.service": "restart"})
     return root
 
@@ -192,7 +192,7 @@ def test_effects_are_recorded_before_a_file_changes(
     tmp_path: Path, bundles: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     call(tmp_path / "pki", chains={"etcd": CHAIN})
-    monkeypatch.setattr(requests, "_put", die)
+    monkeypatch.setattr(requests, "_ensure_file", die)
     with pytest.raises(KeyboardInterrupt):
         call(tmp_path / "pki", chains={"etcd": CHAIN + CHAIN}, bundle="etcd", effects={"a.service": "reload"})
     assert bundle_store.read_pending("etcd", bundles)["a.service"] == "reload"

@@ -17,11 +17,11 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.trust import (
     Port,
-    Question,
-    accepted,
+    TrustCheck,
+    check_accepted,
+    check_rejected,
+    check_served,
     handshake,
-    refused,
-    served,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
     Pair,
@@ -84,9 +84,9 @@ def serving(directory: Path, chain: str, roots: str | None, *, postgresql: bool 
         thread.join()
 
 
-def question(port: Port, probed: Ca, current_ca: Ca) -> Question:
+def question(port: Port, probed: Ca, current_ca: Ca) -> TrustCheck:
     probes = {"probe": probed.leaf, "current": current_ca.leaf, "stranger": OTHER.leaf}
-    return Question((port,), probes, current_ca.intermediate.certificate)
+    return TrustCheck((port,), probes, current_ca.intermediate.certificate)
 
 
 def host(directory: Path, roots: str, chain: str) -> Path:
@@ -105,22 +105,22 @@ BOTH_ROOTS = OLD.root.certificate + NEW.root.certificate
 def test_trust_checks_report_each_phase_of_a_ca_rotation(tmp_path: Path, postgresql: bool) -> None:
     base = host(tmp_path / "etc", OLD.root.certificate, OLD.leaf)
     with serving(tmp_path, OLD.leaf, OLD.root.certificate, postgresql=postgresql) as port:
-        problems = accepted(question(port, NEW, OLD), 0, base)
+        problems = check_accepted(question(port, NEW, OLD), 0, base)
         assert [problem.partition(":")[0] for problem in problems] == [
             f"{base}/ca.crt",
             f"{base}/pki/db/ca.crt",
             "db/server",
         ]
         assert f"delete {base}/pki/db if that service has left this host" in problems[1]
-        problems = served(question(port, NEW, NEW), 0, base)
+        problems = check_served(question(port, NEW, NEW), 0, base)
         assert [problem.partition(":")[0] for problem in problems] == [f"{base}/pki/db/db.crt", "db/server"]
-        assert served(question(port, OLD, OLD), 0, base) == []
-        assert refused(question(port, NEW, OLD), 0, base) == []
+        assert check_served(question(port, OLD, OLD), 0, base) == []
+        assert check_rejected(question(port, NEW, OLD), 0, base) == []
     base = host(tmp_path / "both", BOTH_ROOTS, NEW.leaf)
     with serving(tmp_path, NEW.leaf, BOTH_ROOTS, postgresql=postgresql) as port:
-        assert accepted(question(port, NEW, OLD), 0, base) == []
-        assert served(question(port, OLD, NEW), 0, base) == []
-        problems = refused(question(port, OLD, NEW), 0, base)
+        assert check_accepted(question(port, NEW, OLD), 0, base) == []
+        assert check_served(question(port, OLD, NEW), 0, base) == []
+        problems = check_rejected(question(port, OLD, NEW), 0, base)
         assert [problem.partition(": ")[2] for problem in problems] == [
             *["still trusts the old CA"] * 2,
             "still takes a certificate of the old CA",
@@ -139,19 +139,19 @@ def test_a_new_intermediate_under_the_same_root_is_another_ca(tmp_path: Path) ->
 def test_port_without_client_auth_passes_the_old_ca_refusal_check(tmp_path: Path) -> None:
     base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
     with serving(tmp_path, NEW.leaf, None) as port:
-        assert refused(question(port, OLD, NEW), 0, base) == []
+        assert check_rejected(question(port, OLD, NEW), 0, base) == []
 
 
 def test_closed_port_fails_every_trust_check(tmp_path: Path) -> None:
     base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
     with serving(tmp_path, NEW.leaf, None) as port:
         pass
-    for check in (accepted, served, refused):
-        assert "refused" in "".join(check(question(port, OLD if check is refused else NEW, NEW), 0, base))
+    for check in (check_accepted, check_served, check_rejected):
+        assert "refused" in "".join(check(question(port, OLD if check is check_rejected else NEW, NEW), 0, base))
 
 
 def test_host_without_a_ca_file_does_not_trust_the_new_ca(tmp_path: Path) -> None:
-    probed = Question(
+    probed = TrustCheck(
         (), {"probe": NEW.leaf, "current": NEW.leaf, "stranger": OTHER.leaf}, NEW.intermediate.certificate
     )
-    assert accepted(probed, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]
+    assert check_accepted(probed, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.fence import Lease, judge, take
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.fence import Lease, acquire, refusal_reason
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 NOW = 1_000_000.0
@@ -37,7 +37,7 @@ def bob(token: int) -> Lease:
 def test_rotation_lease_is_refused_for_live_holder_or_stale_token(
     held: Lease | None, wanted: Lease, now: float, gone: frozenset[str] | None, message: str
 ) -> None:
-    refusal = judge(held, wanted, now, gone)
+    refusal = refusal_reason(held, wanted, now, gone)
     assert message in refusal
     assert bool(message) == bool(refusal)
 
@@ -45,26 +45,26 @@ def test_rotation_lease_is_refused_for_live_holder_or_stale_token(
 def test_host_persists_the_last_granted_lease(tmp_path: Path) -> None:
     root = tmp_path / "rotation"
     alice_lease = Lease("alice@laptop, process 1", 5, time.time() + 60)
-    take("postgresql", alice_lease, root=root)
+    acquire("postgresql", alice_lease, root=root)
     assert json.loads((root / "postgresql.json").read_text())["token"] == 5
     assert stat.S_IMODE(root.stat().st_mode) == 0o700
     with pytest.raises(Failed, match="alice@laptop, process 1 is at work"):
-        take("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), root=root)
-    take("redis", Lease("bob@desk, process 2", 1, time.time() + 60), root=root)
-    take("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), gone=None, root=root)
+        acquire("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), root=root)
+    acquire("redis", Lease("bob@desk, process 2", 1, time.time() + 60), root=root)
+    acquire("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), gone=None, root=root)
     with pytest.raises(Failed, match="bob@desk, process 2 has taken the rotation over"):
-        take("postgresql", alice_lease, root=root)
+        acquire("postgresql", alice_lease, root=root)
 
 
 def test_corrupt_lease_file_does_not_block_a_new_lease(tmp_path: Path) -> None:
     (tmp_path / "etcd.json").write_text('{"controller": "alice"')
-    take("etcd", Lease("bob", 1, time.time() + 60), root=tmp_path)
+    acquire("etcd", Lease("bob", 1, time.time() + 60), root=tmp_path)
     assert json.loads((tmp_path / "etcd.json").read_text())["controller"] == "bob"
 
 
 def test_invalid_owner_name_or_unusable_lease_directory_fails(tmp_path: Path) -> None:
     with pytest.raises(Failed, match=r"'\.\./etc' is no name"):
-        take("../etc", HELD, root=tmp_path)
+        acquire("../etc", HELD, root=tmp_path)
     (tmp_path / "file").touch()
     with pytest.raises(Failed, match="can't keep who rotates"):
-        take("etcd", HELD, root=tmp_path / "file")
+        acquire("etcd", HELD, root=tmp_path / "file")

@@ -45,7 +45,7 @@ class Cluster:
     def down(self, name: str) -> bool:  # noqa: ARG002 - the interface
         return self.is_down
 
-    def leads(self, name: str) -> bool:
+    def is_leader(self, name: str) -> bool:
         return name == self.leader
 
     def reasons(self, name: str) -> list[str]:  # noqa: ARG002 - the interface
@@ -57,7 +57,7 @@ class Cluster:
     def missing(self, name: str, before: Any) -> list[str]:  # noqa: ARG002 - the interface
         return self.lacks
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         self.log.append(f"{name} to {successor}")
         self.leader = successor
 
@@ -128,7 +128,7 @@ def test_leader_waits_for_other_members_then_switches_over() -> None:
 def test_leader_waits_briefly_even_when_no_member_is_queued() -> None:
     cluster = Cluster(leader="a")
     cluster.stop()
-    assert cluster.log[1] == f"take at {guard.COURTESY}"
+    assert cluster.log[1] == f"take at {guard.LEADER_DELAY}"
 
 
 @pytest.mark.parametrize(("options", "heir"), [({"leader": False}, "c"), ({}, "")])
@@ -150,7 +150,7 @@ def test_refusal_lists_all_reasons_and_stops_nothing() -> None:
         cluster.stop()
     assert refusal.value.reasons == ["c is down", "alarm NOSPACE"]
     assert cluster.log == ["announce", "take at 0", "let go"]
-    assert cluster.now == guard.PATIENCE
+    assert cluster.now == guard.GRACE_PERIOD
 
 
 def test_member_stops_once_the_blocking_reason_clears() -> None:
@@ -161,9 +161,10 @@ def test_member_stops_once_the_blocking_reason_clears() -> None:
 
 @pytest.mark.parametrize(("other_reasons", "stops"), [([], True), (["c is down"], False)])
 def test_guard_waits_longer_only_if_all_reasons_are_transient(other_reasons: list[str], stops: bool) -> None:
-    late = guard.PATIENCE + 5  # within the member's 30-second timeout
+    late = guard.GRACE_PERIOD + 5  # within the member's 30-second timeout
     cluster = Cluster(
-        against=[guard.Passing("copies are on their way"), *other_reasons], later={late: lambda c: c.against.clear()}
+        against=[guard.TransientReason("copies are on their way"), *other_reasons],
+        later={late: lambda c: c.against.clear()},
     )
     if stops:
         cluster.stop()
@@ -229,7 +230,7 @@ def test_member_is_not_stopped_after_the_lock_is_lost() -> None:
 def test_cluster_is_checked_even_without_a_lock(against: list[str]) -> None:
     cluster = Cluster(against=against)
     clock = wait.Clock(lambda: cluster.now, cluster.sleep)
-    assert guard.foresee(cluster, Unlocked(), "a") == against
+    assert guard.predict_refusal(cluster, Unlocked(), "a") == against
     with pytest.raises(guard.Refused, match="c does not serve") if against else nullcontext():
         guard.stop(cluster, Unlocked(), guard.Stop("a"), lambda: cluster.log.append("act"), clock)
     assert cluster.log == ([] if against else ["act"])
@@ -266,5 +267,5 @@ def test_permanent_stop_does_not_wait_for_resync() -> None:
     ],
 )
 def test_check_mode_predicts_the_refusal_reasons(cluster: Cluster, reasons: list[str]) -> None:
-    assert guard.foresee(cluster, cluster, "a") == reasons
+    assert guard.predict_refusal(cluster, cluster, "a") == reasons
     assert (cluster.log, cluster.now) == ([], 0.0), "check mode must not take the lock or wait"

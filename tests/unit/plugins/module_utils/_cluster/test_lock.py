@@ -10,11 +10,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import LEASE, Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import text
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import LEASE_TTL, Lock
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import encode_field
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-LOCK = text("/guard/lock")
+LOCK = encode_field("/guard/lock")
 
 
 class Etcd:
@@ -33,10 +33,10 @@ class Etcd:
         lease = str(body.get("ID", ""))
         if path == "lease/grant":
             lease = str(len(self.leases) + 1)
-            self.leases[lease] = LEASE
+            self.leases[lease] = LEASE_TTL
             return {"ID": lease}
         if path == "lease/keepalive":
-            self.leases[lease] = LEASE if self.leases.get(lease, 0) > 0 else 0
+            self.leases[lease] = LEASE_TTL if self.leases.get(lease, 0) > 0 else 0
             return {"result": {"TTL": self.leases[lease]} if self.leases[lease] else {}}
         if path == "lease/timetolive":
             return {"TTL": self.leases[lease]}
@@ -65,7 +65,7 @@ class Etcd:
 
     def sleep(self, seconds: float) -> None:
         for lease, ttl in self.leases.items():
-            self.leases[lease] = LEASE if lease in self.renewed else max(0, ttl - int(seconds))
+            self.leases[lease] = LEASE_TTL if lease in self.renewed else max(0, ttl - int(seconds))
             if not self.leases[lease]:
                 self.end(lease)
 
@@ -141,7 +141,7 @@ def turn(etcd: Etcd, host: str, controller: str = "alice", *, stops: bool = True
         own_lock.announce()
         assert own_lock.take() is None
         if stops:
-            own_lock.insist()
+            own_lock.confirm_held()
         if fails:
             raise Failed(f"{host} does not serve")
 
@@ -188,9 +188,9 @@ def test_starting_member_is_visible_to_others_until_start_ends() -> None:
             return {"ID": "7", "kvs": [{"key": key} for key in keys_by_lease.values()]}
 
     with lock(LeasedKeys(), host="b").starting():
-        assert lock(LeasedKeys()).coming() == ["b"]
-        assert lock(LeasedKeys(), host="b").coming() == []
-    assert lock(LeasedKeys()).coming() == []
+        assert lock(LeasedKeys()).starting_members() == ["b"]
+        assert lock(LeasedKeys(), host="b").starting_members() == []
+    assert lock(LeasedKeys()).starting_members() == []
 
 
 def test_member_can_start_while_etcd_is_unreachable() -> None:
@@ -199,4 +199,4 @@ def test_member_can_start_while_etcd_is_unreachable() -> None:
             raise Failed("no endpoint answers")
 
     with lock(UnreachableEtcd()).starting():
-        assert lock(UnreachableEtcd(), host="b").coming() == []
+        assert lock(UnreachableEtcd(), host="b").starting_members() == []

@@ -17,9 +17,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import (
     Ready,
     Unit,
-    ask,
     parse_units,
     plan,
+    probe,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -46,7 +46,7 @@ JOB = Unit("backup.service", "loaded", "inactive", "static", "oneshot")
     ],
 )
 def test_unit_counts_as_running_if_active_or_a_finished_oneshot(unit: Unit, runs: bool) -> None:
-    assert unit.runs is runs
+    assert unit.is_running is runs
 
 
 @pytest.mark.parametrize(
@@ -148,14 +148,14 @@ def test_systemctl_show_output_is_parsed_into_units(names: list[str], output: st
     ],
 )
 def test_static_unit_that_nothing_starts_at_boot_is_detected(output: str, forgotten: bool) -> None:
-    assert parse_units(["a.service"], output)[0].forgotten is forgotten
+    assert parse_units(["a.service"], output)[0].lacks_autostart is forgotten
 
 
 def test_post_start_check_reports_only_stopped_units_with_their_log(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(member, "last_words", lambda unit: f"log of {unit}")
-    member.insist([UP, JOB])
+    monkeypatch.setattr(member, "last_log_lines", lambda unit: f"log of {unit}")
+    member.require_running([UP, JOB])
     with pytest.raises(Failed) as failure:
-        member.insist([DOWN, JOB])
+        member.require_running([DOWN, JOB])
     assert str(failure.value) == "etcd.service was started and does not run: log of etcd.service"
 
 
@@ -207,7 +207,7 @@ def test_probe_accepts_only_the_expected_status_codes(
 ) -> None:
     monkeypatch.setenv("http_proxy", "http://127.0.0.1:9")
     url = address(server) + path
-    result = ask(Ready(url, statuses=statuses))
+    result = probe(Ready(url, statuses=statuses))
     assert (reason in result and result.startswith(f"{url}: ")) if reason else result == ""
 
 
@@ -216,7 +216,7 @@ def test_probe_accepts_only_the_expected_status_codes(
     [({"user": "admin", "password": "gh:eim"}, ""), ({"user": "admin"}, "status 401"), ({}, "status 401")],
 )
 def test_probe_sends_basic_auth_credentials(server: ThreadingHTTPServer, login: dict[str, str], reason: str) -> None:
-    result = ask(Ready(f"{address(server)}/login", **login))
+    result = probe(Ready(f"{address(server)}/login", **login))
     assert result.endswith(reason) if reason else result == ""
 
 
@@ -224,9 +224,9 @@ def test_probe_reports_connection_refused_and_timeout() -> None:
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{silent.getsockname()[1]}/"
-        assert "refused" in ask(Ready(url))
+        assert "refused" in probe(Ready(url))
         silent.listen()
-        assert "timed out" in ask(Ready(url), timeout=0.1)
+        assert "timed out" in probe(Ready(url), timeout=0.1)
 
 
 @pytest.mark.parametrize(
@@ -239,4 +239,4 @@ def test_probe_reports_connection_refused_and_timeout() -> None:
     ],
 )
 def test_probe_reports_bad_url_missing_tls_file_or_closed_port(ready: Ready, reason: str) -> None:
-    assert reason in ask(ready)
+    assert reason in probe(ready)

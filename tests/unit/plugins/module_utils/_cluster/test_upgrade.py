@@ -8,7 +8,7 @@ import contextlib
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import upgrade
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.upgrade import Due, Package
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.upgrade import Package, Pending
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 POLICY = """patroni:
@@ -43,16 +43,19 @@ def test_apt_policy_yields_installed_and_candidate_versions() -> None:
     ("packages", "running", "due"),
     [
         pytest.param(
-            [Package("patroni", "1", "1", 50), Package("haproxy", "1", "1", 99)], RUNNING, Due({}, []), id="up to date"
+            [Package("patroni", "1", "1", 50), Package("haproxy", "1", "1", 99)],
+            RUNNING,
+            Pending({}, []),
+            id="up to date",
         ),
         pytest.param(
             [Package("patroni", "1", "2", 50)],
             RUNNING,
-            Due({"patroni": "1 -> 2"}, ["patroni.service"]),
+            Pending({"patroni": "1 -> 2"}, ["patroni.service"]),
             id="newer version available",
         ),
         pytest.param(
-            [Package("haproxy", "2", "2", 200)], RUNNING, Due({}, ["haproxy.service"]), id="not restarted yet"
+            [Package("haproxy", "2", "2", 200)], RUNNING, Pending({}, ["haproxy.service"]), id="not restarted yet"
         ),
         pytest.param(
             [
@@ -61,21 +64,21 @@ def test_apt_policy_yields_installed_and_candidate_versions() -> None:
                 Package("patroni", "1", "2", 50),
             ],
             RUNNING,
-            Due(
+            Pending(
                 {"haproxy": "1 -> 2", "postgresql-17": "1 -> 2", "patroni": "1 -> 2"},
                 ["patroni.service", "haproxy.service"],
             ),
             id="each unit once, in start order",
         ),
         pytest.param(
-            [Package("haproxy", "2", "2", 200)], {"haproxy.service": 0.0}, Due({}, []), id="unit is not running"
+            [Package("haproxy", "2", "2", 200)], {"haproxy.service": 0.0}, Pending({}, []), id="unit is not running"
         ),
-        pytest.param([Package("haproxy", "", "2", 0)], RUNNING, Due({}, []), id="not installed"),
-        pytest.param([Package("haproxy", "2", "", 0)], RUNNING, Due({}, []), id="no candidate version"),
+        pytest.param([Package("haproxy", "", "2", 0)], RUNNING, Pending({}, []), id="not installed"),
+        pytest.param([Package("haproxy", "2", "", 0)], RUNNING, Pending({}, []), id="no candidate version"),
     ],
 )
 def test_due_package_upgrades_and_unit_restarts_are_determined(
-    packages: list[Package], running: dict[str, float], due: Due
+    packages: list[Package], running: dict[str, float], due: Pending
 ) -> None:
     assert upgrade.decide(packages, OWNERS, running) == due
 

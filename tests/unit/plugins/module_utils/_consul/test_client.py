@@ -12,8 +12,8 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
     Client,
     Refused,
+    UnknownOutcome,
     Unreachable,
-    Unsure,
     path,
 )
 from tests.unit.plugins.conftest import Serve
@@ -55,7 +55,7 @@ def test_write_with_unknown_outcome_is_not_retried(
     serve: Serve, certificate: Path, response: tuple[int, bytes]
 ) -> None:
     first, second = serve({"/v1/x": response}), serve({"/v1/x": (200, b"true")})
-    with Client([first.url, second.url], ca=str(certificate)) as client, pytest.raises(Unsure):
+    with Client([first.url, second.url], ca=str(certificate)) as client, pytest.raises(UnknownOutcome):
         client.write("PUT", "/v1/x", {})
     assert second.asked == []
 

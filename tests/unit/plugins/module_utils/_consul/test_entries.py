@@ -13,10 +13,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul import e
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
-def declared(entry: dict[str, Any]) -> tuple[model.Form, model.Form]:
+def declared(entry: dict[str, Any]) -> tuple[model.Spec, model.Spec]:
     """Return the normalized form used for comparison, and the request body."""
     empty = {key: {} for key in ("policies", "roles", "intentions", "queries", "kv", "acl_tokens")}
-    desired = model.declared({**empty, "config_entries": [entry]}, "north")
+    desired = model.parse_desired_state({**empty, "config_entries": [entry]}, "north")
     key = model.entry_key(entry)
     return desired.forms[key], desired.bodies[key]
 
@@ -52,7 +52,7 @@ def test_ownership_marker_from_an_earlier_release_stays_valid() -> None:
         "Subsets": {"v1": {"OnlyPassing": True}},
     }
     live["Meta"] = {"holdfast": "north f77dc0c4d044"}
-    assert model.intact(model.entry_key(live), entries.normalized(live), "north")
+    assert model.is_unmodified(model.entry_key(live), entries.normalized(live), "north")
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import founding, health, leaving
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Reading, Server
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, health, removal
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import ClusterView, Server
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.guard import State
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.keyring import plan
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -23,10 +23,10 @@ def server(name: str, **extra: Any) -> Server:
     return Server(name, f"id-{name}", "1.14.11", leader=name == "a", index=100 + ord(name), **extra)
 
 
-HEALTHY = Reading(NAMES, {}, {name: server(name) for name in NAMES})
+HEALTHY = ClusterView(NAMES, {}, {name: server(name) for name in NAMES})
 
 
-def healthy_except(*changed: Server, **extra: Any) -> Reading:
+def healthy_except(*changed: Server, **extra: Any) -> ClusterView:
     return replace(HEALTHY, servers={**HEALTHY.servers, **{member.name: member for member in changed}}, **extra)
 
 
@@ -79,26 +79,26 @@ C_DOWN = healthy_except(server("c", healthy=False, alive=False), silent={"c": "r
             id="another server lags",
         ),
         pytest.param(
-            Reading(NAMES, {}, {name: server(name) for name in "ab"}),
+            ClusterView(NAMES, {}, {name: server(name) for name in "ab"}),
             "b",
             ["c has not joined the cluster", "1 healthy of 2 voters would be left, and the quorum is 2"],
             id="another server never joined",
         ),
         pytest.param(healthy_except(replace(server("a"), leader=False)), "b", ["no server leads"], id="no leader"),
-        pytest.param(Reading(NAMES, error="no leader"), "b", ["Consul can't be asked: no leader"], id="no quorum"),
-        pytest.param(Reading(("a",), {}, {"a": server("a")}), "a", [], id="single server"),
+        pytest.param(ClusterView(NAMES, error="no leader"), "b", ["Consul can't be asked: no leader"], id="no quorum"),
+        pytest.param(ClusterView(("a",), {}, {"a": server("a")}), "a", [], id="single server"),
         pytest.param(
-            Reading(NAMES, alone=frozenset(NAMES), error="no leader"), "a", [], id="cluster never bootstrapped"
+            ClusterView(NAMES, alone=frozenset(NAMES), error="no leader"), "a", [], id="cluster never bootstrapped"
         ),
     ],
 )
-def test_guard_lists_reasons_against_stopping_a_server(reading: Reading, name: str, reasons: list[str]) -> None:
+def test_guard_lists_reasons_against_stopping_a_server(reading: ClusterView, name: str, reasons: list[str]) -> None:
     assert State(reading).reasons(name) == reasons
 
 
 def test_successor_is_most_current_healthy_voter_if_transfer_is_supported() -> None:
     newer = healthy_except(replace(server("a"), version="1.22.1+ent"))
-    assert (State(newer).leads("a"), State(newer).successor("a")) == (True, "c")
+    assert (State(newer).is_leader("a"), State(newer).successor("a")) == (True, "c")
     assert State(replace(newer, servers={**newer.servers, "c": server("c", healthy=False)})).successor("a") == "b"
     assert State(replace(newer, servers={"a": newer.servers["a"]})).successor("a") == ""
     assert State(HEALTHY).successor("a") == ""
@@ -110,7 +110,7 @@ def test_server_has_recovered_once_it_is_a_healthy_voter() -> None:
     assert State(healthy_except(server("b", voter=False))).missing("b", state) == ["b has no vote yet"]
     assert State(C_DOWN).missing("c", state) == ["c does not answer: refused"]
     assert State(healthy_except(deaf=frozenset("b"))).missing("b", state) == ["b does not hear from the leader yet"]
-    assert State(Reading(NAMES, error="no leader")).missing("b", state) == ["no leader"]
+    assert State(ClusterView(NAMES, error="no leader")).missing("b", state) == ["no leader"]
 
 
 @pytest.mark.parametrize(
@@ -121,16 +121,16 @@ def test_server_has_recovered_once_it_is_a_healthy_voter() -> None:
             healthy_except(server("b", healthy=False, alive=False)),
             "c stays: of the 2 servers without it, b is not healthy, and 2",
         ),
-        (Reading(("c",), {}, {"c": server("c")}), "c is the only server"),
-        (Reading(NAMES, error="no leader"), "c stays: no leader"),
+        (ClusterView(("c",), {}, {"c": server("c")}), "c is the only server"),
+        (ClusterView(NAMES, error="no leader"), "c stays: no leader"),
     ],
 )
-def test_server_removal_requires_a_healthy_remaining_quorum(reading: Reading, message: str) -> None:
+def test_server_removal_requires_a_healthy_remaining_quorum(reading: ClusterView, message: str) -> None:
     if not message:
-        leaving.check("c", reading)
+        removal.check_removable("c", reading)
         return
     with pytest.raises(Failed, match=message):
-        leaving.check("c", reading)
+        removal.check_removable("c", reading)
 
 
 RING = {"NumNodes": 3, "Keys": {"old": 3}, "PrimaryKeys": {"old": 3}}
@@ -139,32 +139,37 @@ RING = {"NumNodes": 3, "Keys": {"old": 3}, "PrimaryKeys": {"old": 3}}
 @pytest.mark.parametrize(
     ("reading", "extra", "problems"),
     [
-        (HEALTHY, health.More([RING]), []),
-        (C_DOWN, health.More(), ["c does not answer: refused"]),
-        (healthy_except(server("d")), health.More(), ["d is a server, and nobody declared it"]),
+        (HEALTHY, health.SecurityState([RING]), []),
+        (C_DOWN, health.SecurityState(), ["c does not answer: refused"]),
+        (healthy_except(server("d")), health.SecurityState(), ["d is a server, and nobody declared it"]),
         (
             healthy_except(replace(server("c"), version="1.15.0")),
-            health.More(),
+            health.SecurityState(),
             ["servers of several versions: b has 1.14.11, c has 1.15.0; an upgrade was cut off, run it again"],
         ),
         (
             HEALTHY,
-            health.More([{**RING, "Keys": {"old": 3, "new": 2}}], open_door=True),
+            health.SecurityState([{**RING, "Keys": {"old": 3, "new": 2}}], open_door=True),
             [
                 "not all members have the same gossip keys; a run of the site brings them together",
                 "a client without a token may read keys: the default policy is not deny",
             ],
         ),
-        (Reading(NAMES, error="no leader"), health.More(), ["the cluster can't be asked: no leader"]),
+        (ClusterView(NAMES, error="no leader"), health.SecurityState(), ["the cluster can't be asked: no leader"]),
     ],
 )
-def test_health_check_reports_cluster_problems(reading: Reading, extra: health.More, problems: list[str]) -> None:
-    assert health.judge(NAMES, reading, extra) == problems
+def test_health_check_reports_cluster_problems(
+    reading: ClusterView, extra: health.SecurityState, problems: list[str]
+) -> None:
+    assert health.find_problems(NAMES, reading, extra) == problems
 
 
 def test_mixed_versions_are_accepted_during_an_upgrade() -> None:
     assert (
-        health.judge(NAMES, healthy_except(replace(server("c"), version="1.15.0")), health.More(), upgrading=True) == []
+        health.find_problems(
+            NAMES, healthy_except(replace(server("c"), version="1.15.0")), health.SecurityState(), upgrading=True
+        )
+        == []
     )
 
 
@@ -182,7 +187,7 @@ def test_mixed_versions_are_accepted_during_an_upgrade() -> None:
     ],
 )
 def test_existing_cluster_is_detected_from_server_responses(found: dict[str, Any], expected: bool | str) -> None:
-    verdict = founding.judge(found)
+    verdict = bootstrap.detect_cluster(found)
     assert expected in verdict if isinstance(expected, str) and isinstance(verdict, str) else verdict == expected
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.installation import held_version
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.installation import pinned_version
 
 
 @pytest.mark.parametrize(
@@ -24,6 +24,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.installa
 def test_existing_data_pins_the_installed_version(tmp_path: Path, file: str, server: bool, pinned: str) -> None:
     (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / file).touch()
-    assert held_version(tmp_path / "current", tmp_path, server=server) == ""
+    assert pinned_version(tmp_path / "current", tmp_path, server=server) == ""
     (tmp_path / "current").symlink_to("1.20.1-0123456789ab")
-    assert held_version(tmp_path / "current", tmp_path, server=server) == pinned
+    assert pinned_version(tmp_path / "current", tmp_path, server=server) == pinned

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.lineage import ambiguity
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ def test_backups_from_two_clusters_are_reported_as_ambiguous(
     clusters: str, indices: list[int], previous: int | None
 ) -> None:
     """Each letter is the cluster of one backup; a dash is a backup that records no cluster."""
-    backups = [Copy("store", str(number) * 8, number) for number in range(len(clusters))]
+    backups = [StoredBackup("store", str(number) * 8, number) for number in range(len(clusters))]
     metadata = [
         {"index": i, "keys": 1} | ({} if c == "-" else {"cluster": c}) for c, i in zip(clusters, indices, strict=True)
     ]

@@ -13,14 +13,14 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, model
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import Key
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Held, Step, plan, shown
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, Step, plan, render_diff
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import (
     batches,
-    marked_queries,
-    marks,
+    history_operations,
     operation,
-    remembered,
-    remembering,
+    query_markers,
+    query_markers_key,
+    with_bookkeeping,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -49,17 +49,17 @@ EVERYTHING: dict[str, Any] = {
 }
 
 
-def desired(owner: str = "north", **declaration: Any) -> model.Wishes:
-    return model.declared({**NOTHING, **declaration}, owner)
+def desired(owner: str = "north", **declaration: Any) -> model.DesiredState:
+    return model.parse_desired_state({**NOTHING, **declaration}, owner)
 
 
 def export(*items: dict[str, Any]) -> dict[str, Any]:
     return {"kv_exports": [{"file": "a.json", "content": list(items)}]}
 
 
-def live_state(declared: model.Wishes) -> dict[Key, Held]:
+def live_state(declared: model.DesiredState) -> dict[Key, LiveObject]:
     """Return the live state of Consul after the declaration has been applied."""
-    return {key: Held(form, f"id of {key}") for key, form in declared.forms.items()}
+    return {key: LiveObject(form, f"id of {key}") for key, form in declared.forms.items()}
 
 
 def descriptions(steps: Any) -> list[str]:
@@ -113,7 +113,7 @@ def test_plan_is_empty_when_live_state_matches() -> None:
 def test_drifted_object_is_corrected_if_declared_and_kept_otherwise(key: Key, changed: dict[str, Any]) -> None:
     everything = desired(**EVERYTHING)
     live = live_state(everything)
-    live[key] = Held({**live[key].form, **changed}, "1")
+    live[key] = LiveObject({**live[key].form, **changed}, "1")
     assert descriptions(plan(everything, live).steps) == [f"change {key}"]
     without = plan(desired(), {key: live[key]})
     assert without.steps == []  # the object no longer matches what the site declared
@@ -123,15 +123,15 @@ def test_drifted_object_is_corrected_if_declared_and_kept_otherwise(key: Key, ch
 def test_unmanaged_objects_and_those_of_other_sites_are_kept() -> None:
     other_site = live_state(desired("south", **EVERYTHING))
     unmanaged = {
-        Key("policy", "ops"): Held({"Rules": "x", "Description": "by hand"}, "1"),
-        Key("kv", "shop/other"): Held({"Value": "1", "Flags": 0}, "2"),
-        Key("mesh", "mesh"): Held({"Kind": "mesh", "Name": "mesh"}, "3"),
+        Key("policy", "ops"): LiveObject({"Rules": "x", "Description": "by hand"}, "1"),
+        Key("kv", "shop/other"): LiveObject({"Value": "1", "Flags": 0}, "2"),
+        Key("mesh", "mesh"): LiveObject({"Kind": "mesh", "Name": "mesh"}, "3"),
     }
     assert plan(desired(), other_site | unmanaged) == plan(desired(), {})
 
 
 def test_token_with_a_retired_secret_is_removed_even_if_modified() -> None:
-    live = {Key("token", "accessor"): Held({"Description": "changed"}, "accessor", former=True)}
+    live = {Key("token", "accessor"): LiveObject({"Description": "changed"}, "accessor", former=True)}
     assert descriptions(plan(desired(), live).steps) == ["remove token accessor"]
 
 
@@ -145,8 +145,11 @@ def test_token_has_both_secrets_during_a_rotation() -> None:
 
 def test_diff_omits_ownership_markers_and_token_secrets() -> None:
     everything = desired(**EVERYTHING)
-    steps = [*plan(everything, {}).steps, Step(Key("kv", "shop/old"), None, Held({"Value": "1", "Flags": 0}, "1"))]
-    diff = shown(steps)
+    steps = [
+        *plan(everything, {}).steps,
+        Step(Key("kv", "shop/old"), None, LiveObject({"Value": "1", "Flags": 0}, "1")),
+    ]
+    diff = render_diff(steps)
     assert diff["before"] == "kv shop/old: 1\n"
     assert (
         'role web: {"Policies": [{"Name": "shop"}], "ServiceIdentities": [{"ServiceName": "web"}]}\n' in (diff["after"])
@@ -171,7 +174,7 @@ def test_empty_and_computed_fields_are_ignored_in_comparison() -> None:
     }
     key = Key("service-intentions", "db")
     declared = desired(intentions=EVERYTHING["intentions"]).forms[key]
-    assert model.marked(key, entries.normalized(reported), "north") == declared
+    assert model.add_marker(key, entries.normalized(reported), "north") == declared
 
 
 @pytest.mark.parametrize(
@@ -223,7 +226,7 @@ def test_kv_writes_are_batched_within_transaction_limits() -> None:
     assert operation(found[0][0]) == {
         "KV": {"Verb": "cas", "Key": "shop/0000", "Index": 0, "Value": "eA==", **flags(many, "0000")}
     }
-    deletion = operation(Step(Key("kv", "shop/0000"), None, Held({"Value": "x", "Flags": 1}, "17")))
+    deletion = operation(Step(Key("kv", "shop/0000"), None, LiveObject({"Value": "x", "Flags": 1}, "17")))
     assert deletion == {"KV": {"Verb": "delete-cas", "Key": "shop/0000", "Index": 17}}
 
 
@@ -231,14 +234,14 @@ def test_kv_export_keeps_its_bytes_and_flags() -> None:
     items = [{"key": "a", "flags": 42, "value": "/wD+"}, {"key": "holdfast/south/directories", "value": ""}]
     (step,) = plan(desired(**export(*items)), {}).steps
     assert operation(step)["KV"] == {"Verb": "cas", "Key": "a", "Index": 0, "Value": "/wD+", "Flags": 42}
-    assert shown([step])["after"].encode()
+    assert render_diff([step])["after"].encode()
 
 
 def test_kv_history_records_author_and_changes() -> None:
-    wanted = remembering(desired(kv={"shop/limit": 200, "shop/long": "x" * 500}, author="alice@laptop"))
-    now = {Key("kv", "shop/limit"): Held({"Value": "100", "Flags": 0}, "17")}
+    wanted = with_bookkeeping(desired(kv={"shop/limit": 200, "shop/long": "x" * 500}, author="alice@laptop"))
+    now = {Key("kv", "shop/limit"): LiveObject({"Value": "100", "Flags": 0}, "17")}
     steps = plan(wanted, now).steps
-    written = remembered(steps, wanted)[0]["KV"]
+    written = history_operations(steps, wanted)[0]["KV"]
     assert written["Key"].startswith("holdfast/north/changes/20")
     entry = json.loads(base64.b64decode(written["Value"]))
     assert entry["who"] == "alice@laptop"
@@ -246,26 +249,27 @@ def test_kv_history_records_author_and_changes() -> None:
         "shop/limit": {"before": "100", "after": "200"},
         "shop/long": {"before": None, "after": "x" * 100},
     }
-    assert remembered([step for step in steps if step.key.name.startswith("holdfast/")], wanted) == []
+    assert history_operations([step for step in steps if step.key.name.startswith("holdfast/")], wanted) == []
 
 
-def flags(many: model.Wishes, name: str) -> dict[str, Any]:
+def flags(many: model.DesiredState, name: str) -> dict[str, Any]:
     return {"Flags": many.forms[Key("kv", f"shop/{name}")]["Flags"]}
 
 
 def test_managed_kv_prefixes_are_recorded() -> None:
     prefixes_key = Key("kv", "holdfast/north/directories")
-    many = remembering(desired(kv={"shop/a": "1", "till/b": "2"}))
+    many = with_bookkeeping(desired(kv={"shop/a": "1", "till/b": "2"}))
     assert many.forms[prefixes_key]["Value"] == '["shop", "till"]'
-    assert prefixes_key not in remembering(desired()).forms
+    assert prefixes_key not in with_bookkeeping(desired()).forms
     assert (
-        descriptions(plan(remembering(desired()), live_state(many)).steps)[-1] == "remove kv holdfast/north/directories"
+        descriptions(plan(with_bookkeeping(desired()), live_state(many)).steps)[-1]
+        == "remove kv holdfast/north/directories"
     )
 
 
 def test_modified_or_missing_query_markers_are_ignored() -> None:
-    live = live_state(remembering(desired(queries=EVERYTHING["queries"])))
-    assert list(marked_queries(live, "north")) == ["db"]
-    live[marks("north")] = Held({**live[marks("north")].form, "Value": "by hand"}, "1")
-    assert marked_queries(live, "north") == {}
-    assert marked_queries({}, "north") == {}
+    live = live_state(with_bookkeeping(desired(queries=EVERYTHING["queries"])))
+    assert list(query_markers(live, "north")) == ["db"]
+    live[query_markers_key("north")] = LiveObject({**live[query_markers_key("north")].form, "Value": "by hand"}, "1")
+    assert query_markers(live, "north") == {}
+    assert query_markers({}, "north") == {}

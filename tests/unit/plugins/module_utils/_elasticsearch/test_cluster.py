@@ -10,13 +10,18 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import capacity, client, founding, health
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import (
+    bootstrap,
+    capacity,
+    client,
+    health,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import View
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import Shard, State, read_shards
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import Shard, State, parse_shards
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
     ALLOCATION,
     EXCLUDED,
-    excluding,
+    add_exclusion,
 )
 
 NAMES = frozenset("abc")
@@ -45,15 +50,15 @@ REPORT = {
 
 
 def test_new_member_is_distinguished_from_one_that_lost_its_master() -> None:
-    assert client.read_formation(REPORT, "a")
-    assert not client.read_formation(REPORT, "b")
-    assert not client.read_formation({"indicators": {"master_is_stable": {"status": "green"}}}, "a")
+    assert client.never_joined(REPORT, "a")
+    assert not client.never_joined(REPORT, "b")
+    assert not client.never_joined({"indicators": {"master_is_stable": {"status": "green"}}}, "a")
 
 
 def test_cluster_state_is_parsed_into_master_and_members() -> None:
     reported = {"cluster_uuid": "x", "master_node": "1", "nodes": {"1": {"name": "a"}, "2": {"name": "b"}}}
-    assert client.read_view(reported) == View("a", frozenset("ab"))
-    assert client.read_view({"master_node": None, "nodes": {"1": {"name": "a"}}}) == View("", frozenset("a"))
+    assert client.parse_view(reported) == View("a", frozenset("ab"))
+    assert client.parse_view({"master_node": None, "nodes": {"1": {"name": "a"}}}) == View("", frozenset("a"))
 
 
 @pytest.mark.parametrize(
@@ -73,7 +78,7 @@ def test_cluster_state_is_parsed_into_master_and_members() -> None:
     ],
 )
 def test_existing_cluster_is_detected_from_member_views(views: dict[str, View | str], result: bool | str) -> None:
-    reported = founding.judge(views)
+    reported = bootstrap.detect_cluster(views)
     assert result in reported if isinstance(result, str) and isinstance(reported, str) else reported is result
 
 
@@ -98,7 +103,7 @@ def test_existing_cluster_is_detected_from_member_views(views: dict[str, View | 
     ],
 )
 def test_health_check_reports_membership_problems(views: dict[str, View | str], problems: list[str]) -> None:
-    assert health.judge(views) == problems
+    assert health.membership_problems(views) == problems
 
 
 def shard(index: str, state: str = "STARTED", kind: str = "r") -> dict[str, Any]:
@@ -130,9 +135,9 @@ def test_allocation_refusals_are_explained_per_node() -> None:
         {"node_name": "b", "deciders": [disk_full, decider("throttling", "later", "THROTTLE")]},
     ]
     explained = {"node_allocation_decisions": nodes}
-    assert health.refusals(explained) == "a: it has one; b: the disk is full"
-    assert health.refusals(explained, but=("same_shard",)) == "b: the disk is full"
-    assert health.refusals({}) == ""
+    assert health.allocation_denials(explained) == "a: it has one; b: the disk is full"
+    assert health.allocation_denials(explained, but=("same_shard",)) == "b: the disk is full"
+    assert health.allocation_denials({}) == ""
 
 
 @pytest.mark.parametrize(
@@ -157,7 +162,7 @@ def test_replica_blocked_only_by_node_version_does_not_block_an_upgrade(refusing
 )
 def test_low_watermark_is_converted_to_reserved_bytes(watermark: str, headroom: str, free: int) -> None:
     settings = {capacity.WATERMARK: watermark, f"{capacity.WATERMARK}.max_headroom": headroom}
-    assert capacity.reserve(settings, 10_000) == pytest.approx(free)
+    assert capacity.reserved_bytes(settings, 10_000) == pytest.approx(free)
 
 
 @pytest.mark.parametrize(
@@ -179,16 +184,20 @@ def test_zones_whose_shards_would_not_fit_elsewhere_are_reported(
 
 def test_interrupted_restart_or_removal_is_reported() -> None:
     restricted = {"persistent": {ALLOCATION: "primaries"}, "transient": {}}
-    assert health.narrowed(restricted) == [f"{ALLOCATION} is primaries, so that lost copies are not made anew"]
-    assert health.narrowed({"persistent": {}, "transient": {}}) == []
-    removing = {"persistent": {EXCLUDED: excluding("x-*", "b")}, "transient": {}}
-    assert health.narrowed(removing) == ["b gets no copies, since its removal was cut off: remove it, or run the site"]
+    assert health.allocation_restrictions(restricted) == [
+        f"{ALLOCATION} is primaries, so that lost copies are not made anew"
+    ]
+    assert health.allocation_restrictions({"persistent": {}, "transient": {}}) == []
+    removing = {"persistent": {EXCLUDED: add_exclusion("x-*", "b")}, "transient": {}}
+    assert health.allocation_restrictions(removing) == [
+        "b gets no copies, since its removal was cut off: remove it, or run the site"
+    ]
 
 
 def test_mixed_versions_are_reported() -> None:
     nodes = {"nodes": {"1": {"version": "8.19.21"}, "2": {"version": "8.11.0"}}}
-    assert health.versions(nodes) == ["the members have different versions: 8.11.0, 8.19.21"]
-    assert health.versions({"nodes": {"1": {"version": "8.19.21"}}}) == []
+    assert health.mixed_versions(nodes) == ["the members have different versions: 8.11.0, 8.19.21"]
+    assert health.mixed_versions({"nodes": {"1": {"version": "8.19.21"}}}) == []
 
 
 ALL_UP = {"a": HEALTHY, "b": HEALTHY, "c": HEALTHY}
@@ -250,4 +259,4 @@ def test_cat_shards_response_is_parsed() -> None:
         {**shard("x", "RELOCATING", "p"), "shard": "0", "node": "a -> 10.0.0.1 r3QeyPyRQWeWrwLJpDwPVQ b"},
         {**shard("x", "UNASSIGNED"), "shard": "1", "node": None},
     ]
-    assert read_shards(reported) == [Shard("x", "0", "RELOCATING", "a", primary=True), Shard("x", "1", "UNASSIGNED")]
+    assert parse_shards(reported) == [Shard("x", "0", "RELOCATING", "a", primary=True), Shard("x", "1", "UNASSIGNED")]

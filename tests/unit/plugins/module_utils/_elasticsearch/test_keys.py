@@ -19,11 +19,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, logins
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.keys import (
     Keys,
-    ends,
-    found,
-    mark,
-    stays,
-    surplus,
+    declared_metadata,
+    extract_key,
+    is_reusable,
+    needs_renewal,
+    obsolete_keys,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -47,7 +47,7 @@ DECLARED = {"name": "app-c1:/etc/shop/key.json", "role_descriptors": {"a": {"clu
     ],
 )
 def test_api_key_is_extracted_from_file_content(text: str, key: dict[str, str]) -> None:
-    assert found(text) == key
+    assert extract_key(text) == key
 
 
 def key(identity: str = "x", created: float = 0, expires: float | None = None, **declared: Any) -> dict[str, Any]:
@@ -58,7 +58,7 @@ def key(identity: str = "x", created: float = 0, expires: float | None = None, *
         "creation": int(created * DAY * 1000),
         **expiry,
         "invalidated": False,
-        "metadata": {"holdfast": mark({**DECLARED, **declared})},
+        "metadata": {"holdfast": declared_metadata({**DECLARED, **declared})},
     }
 
 
@@ -75,12 +75,12 @@ def key(identity: str = "x", created: float = 0, expires: float | None = None, *
 def test_key_is_kept_unless_aging_unmanaged_or_expiration_changed(
     api_key: dict[str, Any], day: float, renewal_due: bool, kept: bool
 ) -> None:
-    assert (ends(api_key, day * DAY), stays(api_key, DECLARED, day * DAY)) == (renewal_due, kept)
+    assert (needs_renewal(api_key, day * DAY), is_reusable(api_key, DECLARED, day * DAY)) == (renewal_due, kept)
 
 
 def test_only_unused_keys_that_are_still_marked_are_surplus() -> None:
     api_keys = [key("used"), key("of before"), {**key("told"), "metadata": {}}, {**key("by hand"), "metadata": None}]
-    assert surplus(api_keys, "used") == ["of before"]
+    assert obsolete_keys(api_keys, "used") == ["of before"]
 
 
 class Cluster:
@@ -135,7 +135,7 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
         found = cluster.keys[key["id"]]
         return found if found["value"] == key["api_key"] else None
 
-    monkeypatch.setattr(keys, "itself", authenticate)
+    monkeypatch.setattr(keys, "get_key_info", authenticate)
     return cluster
 
 
@@ -146,7 +146,7 @@ def run(cluster: Cluster, file: Path, declared: Mapping[str, Any] = DECLARED, *,
     written = json.dumps(key) != (file.read_text() if file.exists() else "")
     if written and not check:
         file.write_text(json.dumps(key))
-    expired_others = manager.leave(key["id"]) if key["id"] else False
+    expired_others = manager.expire_others(key["id"]) if key["id"] else False
     return roles_updated or written or expired_others
 
 
@@ -235,7 +235,7 @@ def test_login_check_fails_for_an_expiring_or_rejected_key(
     monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any] | None, message: str
 ) -> None:
     monkeypatch.setattr(time, "time", lambda: 0.0)
-    monkeypatch.setattr(keys, "itself", lambda *_: fields and {**fields, "name": "x"})
+    monkeypatch.setattr(keys, "get_key_info", lambda *_: fields and {**fields, "name": "x"})
     login = Login("elasticsearch_key", "", ("h",), 9200, "", "/ca")
     with pytest.raises(Failed, match=message) if message else nullcontext():
         logins.log_in_with_key(login, "h", "x", "encoded")

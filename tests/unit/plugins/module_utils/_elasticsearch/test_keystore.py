@@ -9,7 +9,7 @@ import json
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.keystore import line
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.keystore import format_value
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 FILE = {"type": "service_account", "private_key": "-----BEGIN\nabc\n-----END\n"}
@@ -20,12 +20,12 @@ FILE = {"type": "service_account", "private_key": "-----BEGIN\nabc\n-----END\n"}
     [("a b ", "a b "), ("text\r\n", "text"), (12, "12"), (True, "true"), ("0", "0"), (0, "0")],
 )
 def test_scalar_value_becomes_a_single_line(value, expected):
-    assert line("s3.client.default.access_key", value) == expected
+    assert format_value("s3.client.default.access_key", value) == expected
 
 
 @pytest.mark.parametrize("value", [FILE, json.dumps(FILE, indent=2), json.dumps(FILE)])
 def test_json_file_is_serialized_to_a_single_line(value):
-    text = line("gcs.client.default.credentials_file", value)
+    text = format_value("gcs.client.default.credentials_file", value)
     assert "\n" not in text
     assert json.loads(text) == FILE
 
@@ -42,4 +42,4 @@ def test_json_file_is_serialized_to_a_single_line(value):
 )
 def test_nested_empty_or_multiline_values_are_rejected(value, message):
     with pytest.raises(Failed, match=f"elasticsearch_keystore: s3 {message}"):
-        line("s3", value)
+        format_value("s3", value)

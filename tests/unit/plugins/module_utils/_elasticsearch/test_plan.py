@@ -92,7 +92,7 @@ def converged(applied: rules.Objects = APPLIED) -> rules.Objects:
         ),
         pytest.param(
             {},
-            {("settings", rules.EXCLUDED): rules.excluding("by-hand", "data-b1")},
+            {("settings", rules.EXCLUDED): rules.add_exclusion("by-hand", "data-b1")},
             ["let all members have copies again, which a removal that was cut off had stopped"],
             [],
             id="interrupted removal",
@@ -168,20 +168,20 @@ def test_documented_api_responses_are_parsed(section: str, response: Any, result
 
 
 def test_object_name_is_url_encoded() -> None:
-    assert rules.where(("pipelines", "a/b ü?")) == "/_ingest/pipeline/a%2Fb%20%C3%BC%3F"
+    assert rules.object_path(("pipelines", "a/b ü?")) == "/_ingest/pipeline/a%2Fb%20%C3%BC%3F"
 
 
 def test_password_seal_changes_with_the_password_or_its_hash() -> None:
-    seal = rules.seal("$2a$10$x", "right")
+    seal = rules.password_digest("$2a$10$x", "right")
     live = {LEDGER_KEY: rules.ledger_body({}, {"shop": seal})}
-    assert rules.read_seals(live) == {"shop": seal}
-    assert seal not in (rules.seal("$2a$10$y", "right"), rules.seal("$2a$10$x", "wrong"))
-    assert rules.read_seals({LEDGER_KEY: {"_meta": {"format": 1, "objects": []}}}) == {}
+    assert rules.read_password_digests(live) == {"shop": seal}
+    assert seal not in (rules.password_digest("$2a$10$y", "right"), rules.password_digest("$2a$10$x", "wrong"))
+    assert rules.read_password_digests({LEDGER_KEY: {"_meta": {"format": 1, "objects": []}}}) == {}
 
 
 @pytest.mark.parametrize("value", [None, "by-hand", "by-hand,x-*"])
 def test_allocation_exclusion_is_added_and_removed_beside_existing_ones(value: str | None) -> None:
-    excluded = rules.excluding(value, "data-b1")
+    excluded = rules.add_exclusion(value, "data-b1")
     assert excluded.endswith("data-b1")
-    assert rules.excluding(excluded, "data-c1") == rules.excluding(value, "data-c1")
-    assert rules.not_excluding(excluded) == value
+    assert rules.add_exclusion(excluded, "data-c1") == rules.add_exclusion(value, "data-c1")
+    assert rules.remove_exclusion(excluded) == value

@@ -10,15 +10,15 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.restic import Copy, spell
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup, format_time
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import (
+    bootstrap,
     catalog,
-    founding,
-    restoring,
+    restore,
     snapshots,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.catalog import Snapshot
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.restoring import Cluster, Wish
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.restore import Cluster, RestoreRequest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 HOUR, DAY = 3600, 86400
@@ -32,7 +32,7 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
         "snapshot": name,
         "state": state,
         "start_time_in_millis": int((NOW - age) * 1000),
-        "metadata": {snapshots.MARK: mark},
+        "metadata": {snapshots.METADATA_KEY: mark},
     }
 
 
@@ -86,12 +86,12 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
 def test_retention_selects_the_snapshots_to_delete(
     available: list[Any], keep: dict[str, Any], deleted: list[str]
 ) -> None:
-    assert snapshots.surplus(available, "ours", keep, "shared", NOW) == deleted
+    assert snapshots.obsolete_snapshots(available, "ours", keep, "shared", NOW) == deleted
 
 
 def test_unknown_retention_period_is_rejected() -> None:
     with pytest.raises(Failed, match=r"elasticsearch_backup_keep\.hours: unknown period"):
-        snapshots.surplus([snapshot("new", 0)], "ours", {"hours": 24}, "shared", NOW)
+        snapshots.obsolete_snapshots([snapshot("new", 0)], "ours", {"hours": 24}, "shared", NOW)
 
 
 #: Data streams that the vendor's distribution creates in every cluster.
@@ -115,20 +115,26 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
 @pytest.mark.parametrize(
     ("restore_request", "cluster", "names", "with_global_state", "note"),
     [
-        pytest.param(Wish(), Cluster("new"), EVERYTHING, True, "API keys are now", id="a new cluster"),
+        pytest.param(RestoreRequest(), Cluster("new"), EVERYTHING, True, "API keys are now", id="a new cluster"),
         pytest.param(
-            Wish(),
+            RestoreRequest(),
             Cluster("new", [*AUTOMATIC, ".security-7"]),
             EVERYTHING,
             True,
             "API keys are now",
             id="with ILM history",
         ),
-        pytest.param(Wish(), Cluster("new", api_keys=True), EVERYTHING, False, "already has API keys", id="with keys"),
-        pytest.param(Wish(), Cluster("new", ["logs"]), EVERYTHING[1:], False, "same names: logs", id="with an index"),
-        pytest.param(Wish(), Cluster("lost"), EVERYTHING, False, "its own, newer ones", id="the same cluster, emptied"),
         pytest.param(
-            Wish(),
+            RestoreRequest(), Cluster("new", api_keys=True), EVERYTHING, False, "already has API keys", id="with keys"
+        ),
+        pytest.param(
+            RestoreRequest(), Cluster("new", ["logs"]), EVERYTHING[1:], False, "same names: logs", id="with an index"
+        ),
+        pytest.param(
+            RestoreRequest(), Cluster("lost"), EVERYTHING, False, "its own, newer ones", id="the same cluster, emptied"
+        ),
+        pytest.param(
+            RestoreRequest(),
             Cluster("lost", ["logs", *AUTOMATIC]),
             EVERYTHING[1:],
             False,
@@ -136,15 +142,27 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
             id="a running cluster",
         ),
         pytest.param(
-            Wish(global_state="always"), Cluster("new", ["x"]), EVERYTHING, True, "API keys are now", id="always"
+            RestoreRequest(global_state="always"),
+            Cluster("new", ["x"]),
+            EVERYTHING,
+            True,
+            "API keys are now",
+            id="always",
         ),
-        pytest.param(Wish(global_state="never"), Cluster("new"), EVERYTHING, False, "", id="never"),
-        pytest.param(Wish(["orders-*"]), Cluster("new"), EVERYTHING[1:], False, "no lifecycle policy", id="by name"),
+        pytest.param(RestoreRequest(global_state="never"), Cluster("new"), EVERYTHING, False, "", id="never"),
         pytest.param(
-            Wish(["*"]), Cluster("lost", AUTOMATIC), EVERYTHING, False, "no lifecycle policy", id="by a wide pattern"
+            RestoreRequest(["orders-*"]), Cluster("new"), EVERYTHING[1:], False, "no lifecycle policy", id="by name"
         ),
         pytest.param(
-            Wish(["logs"], "old-"),
+            RestoreRequest(["*"]),
+            Cluster("lost", AUTOMATIC),
+            EVERYTHING,
+            False,
+            "no lifecycle policy",
+            id="by a wide pattern",
+        ),
+        pytest.param(
+            RestoreRequest(["logs"], "old-"),
             Cluster("lost", ["logs"]),
             ["logs"],
             False,
@@ -154,9 +172,9 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
     ],
 )
 def test_restore_plan_selects_indices_and_global_state(
-    restore_request: Wish, cluster: Cluster, names: list[str], with_global_state: bool, note: str
+    restore_request: RestoreRequest, cluster: Cluster, names: list[str], with_global_state: bool, note: str
 ) -> None:
-    plan = restoring.plan(restore_request, SNAPSHOT, cluster)
+    plan = restore.plan(restore_request, SNAPSHOT, cluster)
     assert (plan.names, plan.whole, plan.detach) == (names, with_global_state, bool(restore_request.names))
     assert note in " ".join(plan.notes) if note else not plan.notes
 
@@ -164,21 +182,23 @@ def test_restore_plan_selects_indices_and_global_state(
 @pytest.mark.parametrize(
     ("restore_request", "existing", "message"),
     [
-        (Wish(["orders-1"]), ["orders-1"], "orders-1 exists. Delete it first"),
-        (Wish(["orders-1"], "old-"), ["old-orders-1"], "old-orders-1 exists"),
-        (Wish(["ilm-*"]), [], "has no application indices that match"),
+        (RestoreRequest(["orders-1"]), ["orders-1"], "orders-1 exists. Delete it first"),
+        (RestoreRequest(["orders-1"], "old-"), ["old-orders-1"], "old-orders-1 exists"),
+        (RestoreRequest(["ilm-*"]), [], "has no application indices that match"),
     ],
 )
 def test_restore_that_would_overwrite_or_match_nothing_fails(
-    restore_request: Wish, existing: list[str], message: str
+    restore_request: RestoreRequest, existing: list[str], message: str
 ) -> None:
     with pytest.raises(Failed, match=message):
-        restoring.plan(restore_request, SNAPSHOT, Cluster("lost", existing))
+        restore.plan(restore_request, SNAPSHOT, Cluster("lost", existing))
 
 
 def snapshot_at(hour: int, cluster: str, *names: str, replaces: tuple[str, ...] = ()) -> Snapshot:
     """A snapshot that is named after its hour."""
-    return Snapshot(Copy("s3", f"{hour:08}", NOW + hour * HOUR), cluster, ["holdfast-verify", *names], [], replaces)
+    return Snapshot(
+        StoredBackup("s3", f"{hour:08}", NOW + hour * HOUR), cluster, ["holdfast-verify", *names], [], replaces
+    )
 
 
 LOST = [snapshot_at(1, "lost", "orders", "gone"), snapshot_at(2, "lost", "orders")]
@@ -199,9 +219,9 @@ RECOVERED = [*LOST, snapshot_at(3, "new"), snapshot_at(4, "new", "orders", repla
         pytest.param(TWO_CLUSTERS, {"cluster": "lost"}, 2, id="a cluster by UUID"),
         pytest.param(TWO_CLUSTERS, {"cluster": "current"}, 3, id="the running cluster"),
         pytest.param(TWO_CLUSTERS, {"target": "00000003"}, 3, id="by name"),
-        pytest.param(TWO_CLUSTERS, {"target": spell(NOW + 2.5 * HOUR)}, 2, id="before the new cluster"),
+        pytest.param(TWO_CLUSTERS, {"target": format_time(NOW + 2.5 * HOUR)}, 2, id="before the new cluster"),
         pytest.param(RECOVERED, {}, 4, id="after a recovery"),
-        pytest.param(RECOVERED, {"target": spell(NOW + 3.5 * HOUR)}, 2, id="during the recovery"),
+        pytest.param(RECOVERED, {"target": format_time(NOW + 3.5 * HOUR)}, 2, id="during the recovery"),
         pytest.param(RECOVERED, {"patterns": ["gone"]}, 1, id="an index that only the predecessor had"),
     ],
 )
@@ -223,7 +243,7 @@ def test_restore_selects_the_latest_matching_snapshot(
         (LOST, {"cluster": "current"}, "no snapshot is of cluster current"),
         (LOST, {"patterns": ["order"]}, "no snapshot that fits has order; the newest, 00000002 .* has orders"),
         (LOST, {"target": "00000009"}, "there is no snapshot 00000009"),
-        (LOST, {"target": spell(NOW)}, "no snapshot is older than"),
+        (LOST, {"target": format_time(NOW)}, "no snapshot is older than"),
         ([], {}, "no readable repository has a complete snapshot"),
     ],
 )
@@ -240,13 +260,13 @@ def test_index_is_restored_once_its_primary_shards_are_started() -> None:
 
     names = ["orders-1", "logs"]
     stream = ".ds-logs-2026.12.21-000001"
-    assert restoring.missing([], names) == (["logs", "orders-1"], False)
-    assert restoring.missing([shard("orders-1", "STARTED"), shard(stream, "INITIALIZING")], names) == (["logs"], True)
+    assert restore.missing([], names) == (["logs", "orders-1"], False)
+    assert restore.missing([shard("orders-1", "STARTED"), shard(stream, "INITIALIZING")], names) == (["logs"], True)
     replica = shard("orders-1", "UNASSIGNED", "r")
-    assert restoring.missing([shard("orders-1", "STARTED"), replica, shard(stream, "STARTED")], names) == ([], False)
+    assert restore.missing([shard("orders-1", "STARTED"), replica, shard(stream, "STARTED")], names) == ([], False)
 
 
 def test_previous_cluster_is_detected_from_its_snapshot_repository(tmp_path: Path) -> None:
-    assert founding.older([str(tmp_path), str(tmp_path / "missing")]) == []
+    assert bootstrap.previous_clusters([str(tmp_path), str(tmp_path / "missing")]) == []
     (tmp_path / "index.latest").write_bytes((17).to_bytes(8, "big"))
-    assert [loss.name for loss in founding.older([str(tmp_path)])] == [f"elasticsearch/{tmp_path.name}-17"]
+    assert [loss.name for loss in bootstrap.previous_clusters([str(tmp_path)])] == [f"elasticsearch/{tmp_path.name}-17"]

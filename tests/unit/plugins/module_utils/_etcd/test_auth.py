@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import Actual, User, plan, range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import text
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import encode_field
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 ROOT = frozenset({"root"})
@@ -137,7 +137,7 @@ def test_steps_have_the_expected_api_paths_and_bodies() -> None:
     assert steps["add user root"] == ("auth/user/add", {"name": "root", "password": "root-secret"})
     assert steps["add role pg"] == ("auth/role/add", {"name": "pg"})
     assert steps["give pg its role"] == ("auth/user/grant", {"user": "pg", "role": "pg"})
-    permission = {"permType": "READWRITE", "key": text("/pg/"), "range_end": text("/pg0")}
+    permission = {"permType": "READWRITE", "key": encode_field("/pg/"), "range_end": encode_field("/pg0")}
     assert steps["grant pg /pg/*"] == ("auth/role/grant", {"name": "pg", "perm": permission})
     assert steps["enable authentication"] == ("auth/enable", {})
     [revoke, strip] = plan(
@@ -149,7 +149,7 @@ def test_steps_have_the_expected_api_paths_and_bodies() -> None:
     )
     assert (revoke.path, revoke.body) == (
         "auth/role/revoke",
-        {"role": "pg", "key": text("/o"), "range_end": text("/p")},
+        {"role": "pg", "key": encode_field("/o"), "range_end": encode_field("/p")},
     )
     assert (strip.path, strip.body) == ("auth/user/revoke", {"name": "pg", "role": "root"})
 

@@ -37,15 +37,15 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     UNAVAILABLE,
     Client,
     Member,
+    OutcomeUnknown,
     Refused,
     Status,
     Unreachable,
-    Unsure,
-    end_lease,
-    plain,
-    text,
+    decode_field,
+    encode_field,
+    revoke_lease,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import Wish, living, promote
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import Identity, live_members, promote
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 
 
@@ -188,8 +188,8 @@ def dead_endpoint() -> str:
 
 @pytest.mark.parametrize("message", ["", "/holdfast/", "zürich"])
 def test_strings_round_trip_through_base64(message: str) -> None:
-    assert plain(text(message)) == message
-    assert text("foo") == "Zm9v", "as in the examples of etcd's documentation"
+    assert decode_field(encode_field(message)) == message
+    assert encode_field("foo") == "Zm9v", "as in the examples of etcd's documentation"
 
 
 @pytest.mark.parametrize(
@@ -215,10 +215,10 @@ def test_signing_key_is_probed_with_a_short_lived_jwt(
     server_a = start(kv__range=answer)
     client = Client([server_a.url], **files)
     if problem is None:
-        client.knows("key", "root")
+        client.check_token_key("key", "root")
     else:
         with pytest.raises(Refused) as refused:
-            client.knows("key", "root")
+            client.check_token_key("key", "root")
         assert refused.value.code == problem
     (_, token, _) = server_a.asked[0]
     head, claims, signature = str(token).split(".")
@@ -232,16 +232,19 @@ def test_signing_key_is_probed_with_a_short_lived_jwt(
 
 def test_signing_key_probe_fails_for_an_unreachable_member(dead_endpoint: str, files: Files) -> None:
     with pytest.raises(Unreachable, match="127"):
-        Client([dead_endpoint], **files).knows("key", "root")
+        Client([dead_endpoint], **files).check_token_key("key", "root")
 
 
 def test_first_responding_endpoint_is_preferred_afterwards(start: Start, dead_endpoint: str, files: Files) -> None:
     server_a, server_b = start(kv__range={"count": "1"}), start(kv__range={"count": "2"})
     client = Client([dead_endpoint, server_a.url, server_b.url], **files)
-    assert client.post("kv/range", {"key": text("a")}) == {"count": "1"}
+    assert client.post("kv/range", {"key": encode_field("a")}) == {"count": "1"}
     assert client.endpoints == [server_a.url, dead_endpoint, server_b.url]
     assert client.post("kv/range") == {"count": "1"}
-    assert (server_a.asked, server_b.asked) == ([("kv/range", None, {"key": text("a")}), ("kv/range", None, {})], [])
+    assert (server_a.asked, server_b.asked) == (
+        [("kv/range", None, {"key": encode_field("a")}), ("kv/range", None, {})],
+        [],
+    )
 
 
 def test_proxy_from_the_environment_is_ignored(start: Start, files: Files, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -301,7 +304,7 @@ def test_non_idempotent_write_with_unknown_outcome_is_not_retried(
         start(auth__user__add={}, kv__put={}),
     )
     client = Client([dead_endpoint, server_a.url, server_b.url], **files)
-    with pytest.raises(Unsure):
+    with pytest.raises(OutcomeUnknown):
         client.post("auth/user/add")
     assert server_b.asked == []
     assert client.post("kv/put") == {}, "a put is idempotent, so it is retried"
@@ -338,7 +341,7 @@ def test_membership_change_with_lost_response_is_checked_in_member_list(start: S
     assert client.add("https://10.0.3.11:2380") == PARSED
     client.remove("14")
     for change in (lambda: client.add("https://10.0.4.11:2380"), lambda: client.remove("13")):
-        with pytest.raises(Unsure):
+        with pytest.raises(OutcomeUnknown):
             change()
     assert [path for path, _, _ in server_a.asked].count("cluster/member/add") == 2
 
@@ -350,17 +353,17 @@ def test_learner_promotion_is_sent_to_the_leader(start: Start, files: Files) -> 
     members = {"members": [{"ID": "2", "name": "b", "clientURLs": [leader.url]}, learner]}
     status = {"header": {"member_id": "1", "revision": "5"}, "leader": "2", "version": "3.5.16", "raftIndex": "1"}
     other = start(**{"maintenance/status": status, "cluster/member/list": members})
-    promote(Client([other.url, leader.url], **files), Wish("c", "https://10.0.3.11:2380"), 0)
+    promote(Client([other.url, leader.url], **files), Identity("c", "https://10.0.3.11:2380"), 0)
     assert leader.asked == [("cluster/member/promote", None, {"ID": "3"})]
     assert [path for path, _, _ in other.asked] == ["cluster/member/list", "maintenance/status"]
 
 
 def test_revoking_a_missing_lease_succeeds(start: Start, files: Files) -> None:
     server_a = start(lease__revoke=NO_LEASE)
-    end_lease(Client([server_a.url], **files), "7")
+    revoke_lease(Client([server_a.url], **files), "7")
     server_a.answers["lease/revoke"] = NO_LEADER
     with pytest.raises(Refused):
-        end_lease(Client([server_a.url], **files), "7")
+        revoke_lease(Client([server_a.url], **files), "7")
 
 
 def test_unreachable_error_lists_every_endpoint(dead_endpoint: str, files: Files) -> None:
@@ -494,17 +497,17 @@ def test_members_are_listed_added_as_learners_and_removed(start: Start, files: F
 def test_live_members_are_none_without_a_working_leader(
     start: Start, files: Files, answer: Any, members: list[Member] | None
 ) -> None:
-    assert living(Client([start(cluster__member__list=answer).url], **files)) == members
+    assert live_members(Client([start(cluster__member__list=answer).url], **files)) == members
 
 
 def test_live_members_are_none_when_no_endpoint_responds(dead_endpoint: str, files: Files) -> None:
-    assert living(Client([dead_endpoint], **files)) is None
+    assert live_members(Client([dead_endpoint], **files)) is None
 
 
 def test_wrong_password_is_not_mistaken_for_a_missing_cluster(start: Start, files: Files) -> None:
     client = Client([start(auth__authenticate=WRONG_PASSWORD).url], **files, user="root", password="x")
     with pytest.raises(Refused):
-        living(client)
+        live_members(client)
 
 
 STATUS = {
@@ -560,9 +563,9 @@ def login(body: dict[str, str]) -> Any:
 
 PERMISSIONS = {
     "perm": [
-        {"permType": "READWRITE", "key": text("/pg/"), "range_end": text("/pg0")},
-        {"permType": "READ", "key": text("/a")},
-        {"key": text("/b")},
+        {"permType": "READWRITE", "key": encode_field("/pg/"), "range_end": encode_field("/pg0")},
+        {"permType": "READ", "key": encode_field("/a")},
+        {"key": encode_field("/b")},
         {"permType": "WRITE"},
     ]
 }
@@ -599,10 +602,10 @@ def test_auth_steps_are_replanned_after_a_lost_response(start: Start, files: Fil
     server_a = start(auth__user__add=GARBAGE, auth__user__grant={})
     client = Client([server_a.url], **files)
     add, grant = auth.Step("auth/user/add", {}), auth.Step("auth/user/grant", {})
-    auth.carry_out(client, [add, grant], lambda: [grant])
+    auth.apply_steps(client, [add, grant], lambda: [grant])
     assert [path for path, _, _ in server_a.asked] == ["auth/user/add", "auth/user/grant"]
-    with pytest.raises(Unsure):
-        auth.carry_out(client, [add], lambda: [add])
+    with pytest.raises(OutcomeUnknown):
+        auth.apply_steps(client, [add], lambda: [add])
 
 
 def test_new_cluster_has_no_users_or_roles(start: Start, files: Files) -> None:

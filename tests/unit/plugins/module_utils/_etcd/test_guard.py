@@ -126,7 +126,7 @@ def test_guard_lists_reasons_not_to_stop_a_member(state: State, name: str, reaso
 def test_guard_identifies_the_leader_and_its_successor(
     state: State, name: str, is_leader: bool, successor: str
 ) -> None:
-    assert (state.leads(name), state.successor(name)) == (is_leader, successor)
+    assert (state.is_leader(name), state.successor(name)) == (is_leader, successor)
 
 
 RENAMED = replace(HEALTHY, members=[replace(member("a"), name="old"), member("b"), member("c")])
@@ -135,14 +135,14 @@ RENAMED = replace(HEALTHY, members=[replace(member("a"), name="old"), member("b"
 @pytest.mark.parametrize("extra_statuses", [{}, {"old": status("a")}], ids=["by address", "by both names"])
 def test_renamed_host_is_matched_to_its_existing_member(extra_statuses: dict[str, Status]) -> None:
     state = replace(RENAMED, answers={**RENAMED.answers, **extra_statuses})
-    assert (state.reasons("a"), state.leads("a"), state.successor("a")) == ([], True, "b")
+    assert (state.reasons("a"), state.is_leader("a"), state.successor("a")) == ([], True, "b")
     assert (state.reasons("b"), state.successor("b")) == ([], "c")
     assert state.missing("a", state) == []
 
 
 def test_hosts_with_swapped_names_are_matched_to_their_members() -> None:
     swapped = replace(HEALTHY, answers={"a": status("b"), "b": status("a"), "c": status("c", index=3000)})
-    assert (swapped.leads("b"), swapped.successor("b")) == (True, "b"), "etcd still knows host a as b"
+    assert (swapped.is_leader("b"), swapped.successor("b")) == (True, "b"), "etcd still knows host a as b"
     assert swapped.reasons("a")[0] == "c trails by 2000 log entries"
 
 

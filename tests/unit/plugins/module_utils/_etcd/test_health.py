@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Member, Status
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.health import Reading, judge
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.health import Reading, find_problems
 
 NAMES = ("a1", "b1", "c1")
 EXPECTED = {name: f"https://{name}:2379" for name in NAMES}
@@ -115,9 +115,9 @@ def responses(**changes: Any) -> dict[str, Status | str]:
     ],
 )
 def test_each_cluster_problem_is_reported(reading: Reading, problems: list[str]) -> None:
-    assert judge(EXPECTED, reading, quota=QUOTA) == problems
+    assert find_problems(EXPECTED, reading, quota=QUOTA) == problems
 
 
 def test_raft_lag_threshold_is_configurable() -> None:
     reading = replace(HEALTHY, answers=responses(a1={"raft_index": 4989}))
-    assert judge(EXPECTED, reading, quota=QUOTA, behind=10) == ["a1 trails by 11 log entries"]
+    assert find_problems(EXPECTED, reading, quota=QUOTA, behind=10) == ["a1 trails by 11 log entries"]

@@ -8,20 +8,20 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.maintenance import (
-    SMALL,
+    MIN_DB_SIZE,
+    MaintenanceError,
     Member,
-    Refusal,
-    order,
+    defragmentation_order,
     parse,
     still_full,
 )
 
-BIG = 10 * SMALL
+BIG = 10 * MIN_DB_SIZE
 
 
 def member(name: str, **more: object) -> Member:
     """Return a member whose database file is mostly free space. Member a is the leader."""
-    fields = {"id": ord(name), "leader": ord("a"), "size": BIG, "used": SMALL, **more}
+    fields = {"id": ord(name), "leader": ord("a"), "size": BIG, "used": MIN_DB_SIZE, **more}
     return Member(name, **fields)
 
 
@@ -34,7 +34,9 @@ DEFRAGMENTED = [member(name, used=BIG) for name in "abc"]
     [
         pytest.param(FRAGMENTED, False, ["b", "c", "a"], id="the leader last"),
         (DEFRAGMENTED, False, []),
-        pytest.param([member(name, size=SMALL, used=0) for name in "abc"], False, [], id="small databases are skipped"),
+        pytest.param(
+            [member(name, size=MIN_DB_SIZE, used=0) for name in "abc"], False, [], id="small databases are skipped"
+        ),
         ([DEFRAGMENTED[0], DEFRAGMENTED[1], FRAGMENTED[2]], False, ["c"]),
         pytest.param(DEFRAGMENTED, True, ["b", "c", "a"], id="alarm: all members, after a compaction"),
         pytest.param([*DEFRAGMENTED[:2], member("c", error="refused", used=BIG)], False, [], id="nothing to do"),
@@ -43,7 +45,7 @@ DEFRAGMENTED = [member(name, used=BIG) for name in "abc"]
 def test_fragmented_members_are_defragmented_with_the_leader_last(
     members: list[Member], alarm: bool, expected: list[str]
 ) -> None:
-    assert [member.endpoint for member in order(members, alarm=alarm)] == expected
+    assert [member.endpoint for member in defragmentation_order(members, alarm=alarm)] == expected
 
 
 @pytest.mark.parametrize(
@@ -54,8 +56,8 @@ def test_fragmented_members_are_defragmented_with_the_leader_last(
     ],
 )
 def test_defragmentation_is_refused_while_a_member_is_down_or_joining(unavailable: Member, reason: str) -> None:
-    with pytest.raises(Refusal, match=reason):
-        order([*FRAGMENTED[:2], unavailable], alarm=False)
+    with pytest.raises(MaintenanceError, match=reason):
+        defragmentation_order([*FRAGMENTED[:2], unavailable], alarm=False)
 
 
 def test_members_near_the_quota_are_reported_as_still_full() -> None:

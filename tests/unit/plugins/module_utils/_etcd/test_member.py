@@ -16,20 +16,20 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member imp
     LEARNER,
     MEMBER,
     UNFORMED,
-    Wish,
-    check_formed,
+    Identity,
+    check_bootstrapped,
     check_join,
     check_leave,
-    entered,
     environment,
+    find_member,
+    find_stale_member,
     initial_cluster,
-    named,
-    stale,
-    standing,
+    is_already_added,
+    membership_state,
     successor,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.modules.etcd_member import enter
+from ansible_collections.holdfast.platform.plugins.modules.etcd_member import ensure_member
 
 
 def member(name: str, host: str) -> Member:
@@ -52,7 +52,7 @@ def status(host: str, raft_index: int) -> Status:
     return Status(url(host), f"id-{host}", "id-a1", "3.5.16", 1, raft_index, 1, False)
 
 
-DESIRED = Wish("a1", url("a1"))
+DESIRED = Identity("a1", url("a1"))
 OTHERS = [member("b1", "b1"), member("c1", "c1")]
 LIVE = [member("a1", "a1"), *OTHERS]
 
@@ -77,7 +77,7 @@ LIVE = [member("a1", "a1"), *OTHERS]
 def test_membership_state_follows_from_data_and_member_list(
     has_data: bool, bootstrapping: bool, live: list[Member] | None, expected: str
 ) -> None:
-    assert standing(DESIRED, has_data=has_data, forming=bootstrapping, live=live) == expected
+    assert membership_state(DESIRED, has_data=has_data, forming=bootstrapping, live=live) == expected
 
 
 @pytest.mark.parametrize(
@@ -91,7 +91,7 @@ def test_membership_state_follows_from_data_and_member_list(
 @pytest.mark.parametrize("bootstrapping", [True, False])
 def test_removed_member_with_old_data_is_refused(live: list[Member], names: str, bootstrapping: bool) -> None:
     with pytest.raises(Failed, match=rf"^a1 has the data .* \(members: {names}\)\. .* move its data directory away"):
-        standing(DESIRED, has_data=True, forming=bootstrapping, live=live)
+        membership_state(DESIRED, has_data=True, forming=bootstrapping, live=live)
 
 
 @pytest.mark.parametrize(
@@ -107,7 +107,7 @@ def test_removed_member_with_old_data_is_refused(live: list[Member], names: str,
     ],
 )
 def test_stale_member_entry_of_the_host_is_found(live: list[Member], expected: str | None) -> None:
-    found = stale(DESIRED, live, ["id-old"])
+    found = find_stale_member(DESIRED, live, ["id-old"])
     assert (found and found.id) == expected
 
 
@@ -122,7 +122,7 @@ def test_stale_member_entry_of_the_host_is_found(live: list[Member], expected: s
     ],
 )
 def test_host_that_was_added_but_not_started_is_detected(live: list[Member], expected: bool) -> None:
-    assert entered(DESIRED, live) is expected
+    assert is_already_added(DESIRED, live) is expected
 
 
 @pytest.mark.parametrize(
@@ -210,7 +210,7 @@ def test_removal_is_refused_if_remaining_members_would_lack_quorum(
 )
 def test_member_is_looked_up_by_peer_url_then_by_name(name: str, host: str, found: str | None) -> None:
     members = [*LIVE, member("", "d1")]
-    matched = named(name, member(name, host).peer_urls[0], members)
+    matched = find_member(name, member(name, host).peer_urls[0], members)
     assert (matched and matched.id) == found
 
 
@@ -223,13 +223,13 @@ def test_successor_is_the_voting_member_with_the_longest_log() -> None:
 
 
 def test_concurrently_bootstrapped_cluster_must_include_the_host() -> None:
-    check_formed(DESIRED, [*OTHERS, member("a1", "a1")])
+    check_bootstrapped(DESIRED, [*OTHERS, member("a1", "a1")])
     with pytest.raises(Failed, match=r"one without it now \(members: b1, c1\); run again"):
-        check_formed(DESIRED, OTHERS)
+        check_bootstrapped(DESIRED, OTHERS)
 
 
 def test_check_mode_without_certificates_reports_cluster_not_queried(tmp_path: Path) -> None:
     files = {name: str(tmp_path / name) for name in ("ca", "certificate", "key")}
     params = {**files, "state": "present", "name": "c", "peer_url": "https://10.0.3.11:2380", "data_dir": str(tmp_path)}
-    result = enter(SimpleNamespace(params=params, check_mode=True), Client(["https://127.0.0.1:1"], **files))
+    result = ensure_member(SimpleNamespace(params=params, check_mode=True), Client(["https://127.0.0.1:1"], **files))
     assert result == {"changed": True, "standing": "unformed", "asked": False, "members": []}

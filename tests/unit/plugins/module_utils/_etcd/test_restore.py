@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.tried import Hindered
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import PreflightError
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
     INVALID_ARGUMENT,
@@ -20,8 +20,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     UNAVAILABLE,
     Refused,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import leads
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import is_leader
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 
 PLAN = rules.Plan(
     "data-a1",
@@ -82,7 +82,7 @@ def test_all_preflight_errors_are_reported_before_any_change(tmp_path: Path, mon
     with snapshot.open("wb") as file:
         file.truncate(1 << 43)  # a sparse file
     monkeypatch.setattr("os.path.ismount", lambda path: path == plan.data / "member")
-    with pytest.raises(Hindered) as refused:
+    with pytest.raises(PreflightError) as refused:
         rules.prepare(plan, snapshot, "root", lambda: ["there is no key"])
     full, mounted, key = refused.value.reasons
     assert "MiB free" in full
@@ -92,9 +92,9 @@ def test_all_preflight_errors_are_reported_before_any_change(tmp_path: Path, mon
 
 
 def test_swap_keeps_the_old_data_and_is_idempotent(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(rules, "run", lambda *_, **__: Done(0, "", ""))
+    monkeypatch.setattr(rules, "run", lambda *_, **__: CommandResult(0, "", ""))
     starts = []
-    monkeypatch.setattr(rules, "begin", lambda *args: starts.append(args))
+    monkeypatch.setattr(rules, "start_first_time", lambda *args: starts.append(args))
     plan = rules.Plan("a", PLAN.members, PLAN.token, tmp_path / "holdfast")
     write_member_data(plan.data, "old")
     write_member_data(plan.prepared, "new")
@@ -115,7 +115,7 @@ def test_restore_drops_leases_and_stale_keys_and_resets_the_password(revoked: An
     leases = {"leases": [{"ID": "7"}, {"ID": "8"}]}
     cluster = Cluster({"lease/leases": leases, "lease/revoke": revoked, "kv/range": {"kvs": keys}})
     patterns = ["/holdfast/postgresql/*/sync", "/holdfast/postgresql/*/failover"]
-    found = rules.settle(cluster, user="root", password="new", forget=patterns)
+    found = rules.clear_stale_state(cluster, user="root", password="new", forget=patterns)
     assert found == {"leases": 2, "forgotten": KEYS[1:]}
     paths = [path for path, _ in cluster.asked]
     assert paths == [
@@ -133,14 +133,14 @@ def test_restore_drops_leases_and_stale_keys_and_resets_the_password(revoked: An
 
 def test_current_password_is_not_set_again() -> None:
     cluster = Cluster({}, password="new")
-    rules.settle(cluster, user="root", password="new", forget=[])
+    rules.clear_stale_state(cluster, user="root", password="new", forget=[])
     assert [path for path, _ in cluster.asked] == ["lease/leases"]
 
 
 def test_current_administrator_is_created_if_the_backup_has_another() -> None:
     """The administrator from the backup gets a random password."""
     cluster = Cluster({"auth/user/list": {"users": ["root"]}})
-    rules.settle(cluster, user="root_b", password="new", forget=[])
+    rules.clear_stale_state(cluster, user="root_b", password="new", forget=[])
     requests = [(path, body.get("name", body.get("user")), body.get("password")) for path, body in cluster.asked[2:]]
     assert [entry[:2] for entry in requests] == [
         ("auth/user/add", "root_b"),
@@ -155,16 +155,16 @@ def test_current_administrator_is_created_if_the_backup_has_another() -> None:
 def test_login_uses_the_backup_password_or_the_current_password() -> None:
     wrong = Cluster({"auth/user/list": Refused("authentication failed", INVALID_ARGUMENT)})
     right = Cluster({})
-    assert rules.enter([wrong, right]) is right
+    assert rules.first_authenticated([wrong, right]) is right
     with pytest.raises(Failed, match=r"^the restored cluster takes neither"):
-        rules.enter([wrong])
+        rules.first_authenticated([wrong])
     with pytest.raises(Refused):
-        rules.enter([Cluster({"auth/user/list": Refused("no leader", UNAVAILABLE)})])
+        rules.first_authenticated([Cluster({"auth/user/list": Refused("no leader", UNAVAILABLE)})])
 
 
 def test_missing_credentials_file_is_named_in_the_error(tmp_path: Path) -> None:
     with pytest.raises(Failed, match=r"access\.json does not say how"):
-        rules.access(tmp_path / "access.json")
+        rules.read_credentials(tmp_path / "access.json")
 
 
 @pytest.mark.parametrize(
@@ -176,4 +176,4 @@ def test_missing_credentials_file_is_named_in_the_error(tmp_path: Path) -> None:
     ],
 )
 def test_snapshot_leader_check_compares_member_id_with_leader(status: dict[str, Any], expected: bool) -> None:
-    assert leads(status) is expected
+    assert is_leader(status) is expected

@@ -102,4 +102,4 @@ def test_team_request_body_matches_the_grafana_sdk_model(serve: Serve, certifica
 )
 def test_invalid_team_declarations_are_rejected(team: Any, message: str) -> None:
     with pytest.raises(ValueError, match=message):
-        teams.judge({"shop": team})
+        teams.validate_teams({"shop": team})

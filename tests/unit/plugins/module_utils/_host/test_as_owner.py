@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import (
     as_owner,
-    first_stranger,
+    first_non_root_owner,
     make_directory,
     remove,
 )
@@ -54,7 +54,7 @@ def test_symlink_gives_no_access_beyond_the_service_user(base_dir: Path) -> None
     (base_dir / "service/data").symlink_to(base_dir)
     (base_dir / "service/.file.new").symlink_to(secret)
     os.lchown(base_dir / "service/data", (base_dir / "service").stat().st_uid, -1)
-    assert first_stranger(base_dir / "service/data/secret") == (base_dir / "service").stat().st_uid
+    assert first_non_root_owner(base_dir / "service/data/secret") == (base_dir / "service").stat().st_uid
     with as_owner(base_dir / "service/data"), pytest.raises(PermissionError):
         (base_dir / "service/data/secret").read_text()
     with as_owner(base_dir / "service/data"), pytest.raises(PermissionError):

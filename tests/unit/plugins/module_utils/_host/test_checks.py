@@ -12,12 +12,12 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host import checks
 from ansible_collections.holdfast.platform.plugins.module_utils._host.checks import (
     Check,
-    judge_certificate,
-    judge_check,
-    judge_settings,
-    judge_units,
+    evaluate_certificate,
+    evaluate_check,
+    evaluate_settings,
+    evaluate_units,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult
 
 SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd takes passwords")
 
@@ -25,26 +25,26 @@ SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd takes passwor
 @pytest.mark.parametrize(
     ("done", "message"),
     [
-        (Done(0, "port 22\npasswordauthentication no\nusepam yes\n", ""), ""),
-        (Done(0, "passwordauthentication no", "a warning"), ""),
+        (CommandResult(0, "port 22\npasswordauthentication no\nusepam yes\n", ""), ""),
+        (CommandResult(0, "passwordauthentication no", "a warning"), ""),
         (
-            Done(0, "port 22\n  passwordauthentication no\n", ""),
+            CommandResult(0, "port 22\n  passwordauthentication no\n", ""),
             "sshd takes passwords (`sshd -T` ended with 0 and said: port 22 passwordauthentication no)",
         ),
-        (Done(0, "", ""), "sshd takes passwords (`sshd -T` ended with 0 and said: nothing)"),
+        (CommandResult(0, "", ""), "sshd takes passwords (`sshd -T` ended with 0 and said: nothing)"),
         (
-            Done(255, "passwordauthentication no\n", "no hostkeys\nat all\n"),
+            CommandResult(255, "passwordauthentication no\n", "no hostkeys\nat all\n"),
             "sshd takes passwords (`sshd -T` ended with 255 and said: no hostkeys at all)",
         ),
         ("sshd -T: no end after 30 s", "sshd takes passwords: sshd -T: no end after 30 s"),
     ],
 )
-def test_check_fails_on_unmatched_output_exit_status_or_timeout(done: Done | str, message: str) -> None:
-    assert judge_check(SSHD, done) == message
+def test_check_fails_on_unmatched_output_exit_status_or_timeout(done: CommandResult | str, message: str) -> None:
+    assert evaluate_check(SSHD, done) == message
 
 
 def test_long_check_output_is_truncated() -> None:
-    assert len(judge_check(SSHD, Done(0, "x" * 10_000, ""))) < 400
+    assert len(evaluate_check(SSHD, CommandResult(0, "x" * 10_000, ""))) < 400
 
 
 FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded failed failed Other\n"
@@ -67,12 +67,12 @@ FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded fail
 def test_inactive_and_failed_units_are_reported(
     names: list[str], states: str, failed: str, problems: list[str]
 ) -> None:
-    assert judge_units(names, states, failed) == problems
+    assert evaluate_units(names, states, failed) == problems
 
 
 def test_all_failed_units_are_reported_on_request() -> None:
     problems = ["backup.service has failed", "other.timer has failed"]
-    assert judge_units(["a"], "active\n", FAILED, any_unit=True) == problems
+    assert evaluate_units(["a"], "active\n", FAILED, any_unit=True) == problems
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_all_failed_units_are_reported_on_request() -> None:
 )
 def test_sysctl_values_that_differ_are_reported(wanted: dict[str, object], problems: list[str]) -> None:
     actual = {"net.ipv4.tcp_syncookies": "1\n", "net.ipv4.tcp_rmem": "4096\t131072\t6291456\n"}
-    assert judge_settings(wanted, actual.get) == problems
+    assert evaluate_settings(wanted, actual.get) == problems
 
 
 @pytest.mark.parametrize(
@@ -113,13 +113,15 @@ def test_sysctl_is_read_by_key_or_glob(key: str, value: str | None) -> None:
 @pytest.mark.parametrize(
     ("argv", "outcome"),
     [
-        (("true",), Done(0, "", "")),
-        (("false",), Done(1, "", "")),
+        (("true",), CommandResult(0, "", "")),
+        (("false",), CommandResult(1, "", "")),
         (("holdfast-none",), "holdfast-none: the program is not installed on this host"),
     ],
 )
-def test_attempt_returns_the_command_result_or_an_error_message(argv: tuple[str, ...], outcome: Done | str) -> None:
-    assert checks.attempt(Check(argv, ".", "x")) == outcome
+def test_attempt_returns_the_command_result_or_an_error_message(
+    argv: tuple[str, ...], outcome: CommandResult | str
+) -> None:
+    assert checks.run_check(Check(argv, ".", "x")) == outcome
 
 
 DATES = "notBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Apr  1 00:00:00 2026 GMT\n"  # 90 days
@@ -128,13 +130,13 @@ DATES = "notBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Apr  1 00:00:00 2026 GMT\n
 @pytest.mark.parametrize(
     ("day", "done", "message"),
     [
-        (1, Done(0, DATES, ""), ""),
-        (74, Done(0, DATES, ""), ""),
-        (76, Done(0, DATES, ""), "x.crt ends on Apr  1 00:00:00 2026 GMT: run the site, which renews it"),
-        (91, Done(0, DATES, ""), "x.crt ended on Apr  1 00:00:00 2026 GMT: run the site, which renews it"),
-        (1, Done(1, "", "Could not find\ncertificate"), "x.crt can't be read: Could not find certificate"),
+        (1, CommandResult(0, DATES, ""), ""),
+        (74, CommandResult(0, DATES, ""), ""),
+        (76, CommandResult(0, DATES, ""), "x.crt ends on Apr  1 00:00:00 2026 GMT: run the site, which renews it"),
+        (91, CommandResult(0, DATES, ""), "x.crt ended on Apr  1 00:00:00 2026 GMT: run the site, which renews it"),
+        (1, CommandResult(1, "", "Could not find\ncertificate"), "x.crt can't be read: Could not find certificate"),
     ],
 )
-def test_expiring_expired_or_unreadable_certificate_is_reported(day: int, done: Done, message: str) -> None:
+def test_expiring_expired_or_unreadable_certificate_is_reported(day: int, done: CommandResult, message: str) -> None:
     now = datetime(2026, 1, 1, tzinfo=UTC) + timedelta(days=day)
-    assert judge_certificate("x.crt", done, now.timestamp()) == message
+    assert evaluate_certificate("x.crt", done, now.timestamp()) == message

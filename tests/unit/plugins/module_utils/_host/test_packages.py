@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.packages import OURS, missing, planned
+from ansible_collections.holdfast.platform.plugins.module_utils._host.packages import DENY_POLICY, missing, planned
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 
@@ -83,7 +83,7 @@ def write_files(policy: Path, files: dict[str, bytes]) -> None:
     """Write files into the policy's directory."""
     for name, content in files.items():
         (policy.parent / name).write_bytes(content)
-        (policy.parent / name).chmod(0o755 if content == OURS else 0o700)
+        (policy.parent / name).chmod(0o755 if content == DENY_POLICY else 0o700)
 
 
 def read_files(policy: Path) -> dict[str, bytes]:
@@ -94,9 +94,9 @@ def read_files(policy: Path) -> dict[str, bytes]:
 CASES = [
     pytest.param({}, {}, id="none"),
     pytest.param({"policy-rc.d": HOST_POLICY}, {"policy-rc.d": HOST_POLICY}, id="host policy"),
-    pytest.param({"policy-rc.d": OURS}, {}, id="left by a killed run"),
+    pytest.param({"policy-rc.d": DENY_POLICY}, {}, id="left by a killed run"),
     pytest.param(
-        {"policy-rc.d": OURS, SAVED_POLICY: HOST_POLICY},
+        {"policy-rc.d": DENY_POLICY, SAVED_POLICY: HOST_POLICY},
         {"policy-rc.d": HOST_POLICY},
         id="left by a killed run, host policy saved",
     ),
@@ -119,8 +119,8 @@ def test_policy_rc_d_is_installed_temporarily_and_restored(
     policy: Path, before: dict[str, bytes], after: dict[str, bytes], succeeds: bool
 ) -> None:
     write_files(policy, before)
-    with contextlib.nullcontext() if succeeds else pytest.raises(Failed), packages.services_stay_down():
-        assert policy.read_bytes() == OURS
+    with contextlib.nullcontext() if succeeds else pytest.raises(Failed), packages.prevent_service_starts():
+        assert policy.read_bytes() == DENY_POLICY
         assert policy.stat().st_mode & 0o777 == 0o755
         if not succeeds:
             raise Failed("the installation fails")
@@ -140,8 +140,8 @@ def test_services_are_allowed_again_after_a_kill(
 
 def test_symlinked_policy_is_restored_as_a_symlink(policy: Path, tmp_path: Path) -> None:
     policy.symlink_to("nowhere")
-    with packages.services_stay_down():
-        assert policy.read_bytes() == OURS
+    with packages.prevent_service_starts():
+        assert policy.read_bytes() == DENY_POLICY
     assert policy.is_symlink()
     assert list(tmp_path.iterdir()) == [policy]
 
@@ -163,7 +163,7 @@ def test_data_of_another_version_is_refused(tmp_path: Path, version_files: dict[
         (tmp_path / version / "holdfast/PG_VERSION").write_text(text, encoding="utf-8")
     arguments = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
     with pytest.raises(Failed, match=refused) if refused else contextlib.nullcontext():
-        packages.insist(**arguments)
+        packages.check_data_version(**arguments)
 
 
 def test_preexisting_files_are_restored_after_a_failed_install(tmp_path: Path) -> None:
@@ -171,7 +171,7 @@ def test_preexisting_files_are_restored_after_a_failed_install(tmp_path: Path) -
     existing.write_text("cluster.name: erp\n", encoding="utf-8")
     existing.chmod(0o660)
     arguments = {str(new): "größer\n", str(existing): "ours\n"}
-    with contextlib.suppress(Failed), packages.in_place(arguments):
+    with contextlib.suppress(Failed), packages.preinstall_files(arguments):
         assert [path.read_text(encoding="utf-8") for path in (new, existing)] == ["größer\n", "ours\n"]
         raise Failed("the installation fails")
     assert [path.read_text(encoding="utf-8") for path in (new, existing)] == ["größer\n", "cluster.name: erp\n"]
@@ -185,9 +185,9 @@ def test_mount_point_without_data_is_refused_as_data_directory(tmp_path: Path, m
     monkeypatch.setattr("os.path.ismount", lambda path: path == str(data_dir))
     arguments = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
     with pytest.raises(Failed, match=f"{data_dir} is a mount point, .* mount that disk at {tmp_path}$"):
-        packages.insist(**arguments)
+        packages.check_data_version(**arguments)
     (data_dir / "PG_VERSION").write_text("17\n", encoding="utf-8")
-    assert packages.insist(**arguments)
+    assert packages.check_data_version(**arguments)
 
 
 @pytest.mark.skipif(not shutil.which("apt-get"), reason="apt-get is missing")
@@ -201,7 +201,7 @@ def test_apt_update_waits_for_the_lists_lock_until_the_timeout(tmp_path: Path, l
         fcntl.lockf(lock, fcntl.LOCK_EX)
 
         def sleep(seconds: float) -> None:
-            waited.append(seconds if lock_released else packages.PATIENCE)
+            waited.append(seconds if lock_released else packages.LOCK_TIMEOUT)
             if lock_released and len(waited) == 3:
                 fcntl.lockf(lock, fcntl.LOCK_UN)
 
@@ -240,7 +240,7 @@ def test_package_lists_are_stale_when_a_source_is_newer(
         os.utime(lists, (lists_mtime, lists_mtime))
     monkeypatch.setattr(packages, "LISTS", lists)
     monkeypatch.setattr(packages, "SOURCES", tmp_path)
-    assert packages.behind() is expected
+    assert packages.lists_are_stale() is expected
 
 
 def test_check_mode_names_the_users_that_are_missing() -> None:

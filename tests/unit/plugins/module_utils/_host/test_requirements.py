@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import requirements
 
-WANTED = requirements.Wanted(
+WANTED = requirements.Requirements(
     kernel="5.13",
     memory=1700,
     swap=False,
@@ -48,18 +48,18 @@ GOOD = requirements.Host(
     ],
 )
 def test_every_unmet_requirement_is_reported(changes: dict[str, object], expected: list[str]) -> None:
-    problems = requirements.judge(WANTED, dataclasses.replace(GOOD, **changes))
+    problems = requirements.find_unmet(WANTED, dataclasses.replace(GOOD, **changes))
     assert len(problems) == len(expected), problems
     assert all(problem.startswith(start) for problem, start in zip(problems, expected, strict=True))
 
 
 def test_local_machine_meets_the_default_requirements() -> None:
-    wanted = requirements.Wanted()
-    assert requirements.judge(wanted, requirements.read(wanted)) == []
+    wanted = requirements.Requirements()
+    assert requirements.find_unmet(wanted, requirements.read(wanted)) == []
 
 
 def test_local_memory_modules_and_cgroup_controllers_are_read() -> None:
-    host = requirements.read(requirements.Wanted(modules={"no-such-module": "/nowhere", "proc": "/proc/self"}))
+    host = requirements.read(requirements.Requirements(modules={"no-such-module": "/nowhere", "proc": "/proc/self"}))
     assert host.memory > 100
     assert host.lost == ["no-such-module"]
     assert "memory" in host.controllers

@@ -10,20 +10,20 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 
 
 @pytest.mark.parametrize(
     ("script", "done"),
     [
-        ("echo out; echo err >&2", Done(0, "out\n", "err\n")),
-        ("exit 3", Done(3, "", "")),
-        ("cat", Done(0, "typed in", "")),
-        ('echo "$LC_ALL $GREETING"', Done(0, "C.UTF-8 hello\n", "")),
-        (r"printf 'caf\351\n'", Done(0, "caf\N{REPLACEMENT CHARACTER}\n", "")),
+        ("echo out; echo err >&2", CommandResult(0, "out\n", "err\n")),
+        ("exit 3", CommandResult(3, "", "")),
+        ("cat", CommandResult(0, "typed in", "")),
+        ('echo "$LC_ALL $GREETING"', CommandResult(0, "C.UTF-8 hello\n", "")),
+        (r"printf 'caf\351\n'", CommandResult(0, "caf\N{REPLACEMENT CHARACTER}\n", "")),
     ],
 )
-def test_run_returns_exit_status_stdout_and_stderr(script: str, done: Done) -> None:
+def test_run_returns_exit_status_stdout_and_stderr(script: str, done: CommandResult) -> None:
     assert run(["sh", "-c", script], check=False, stdin="typed in", env={"GREETING": "hello"}) == done
 
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult
 from ansible_collections.holdfast.platform.plugins.module_utils._host.ssh_host_keys import (
-    Wanted,
-    choose,
-    judge,
-    place,
-    unwanted,
+    Generations,
+    handshake_error,
+    local_endpoint,
+    obsolete_keys,
+    select_key_files,
 )
 
 FIRST = ["/etc/ssh/ssh_host_rsa_key", "/etc/ssh/ssh_host_ed25519_key"]
@@ -21,36 +21,50 @@ ONE, TWO = ([f"/etc/ssh/holdfast/{name}/ssh_host_ed25519_key"] for name in ("one
 @pytest.mark.parametrize(
     ("listed", "generated", "wanted", "expected"),
     [
-        pytest.param(FIRST, {}, Wanted("zero"), {"zero": FIRST}, id="never rotated"),
-        pytest.param(FIRST, {"one": ONE}, Wanted("zero", next="one"), {"zero": FIRST, "one": ONE}, id="generated"),
-        pytest.param([*FIRST, *ONE], {"one": ONE}, Wanted("zero", next="one"), {"zero": FIRST, "one": ONE}, id="added"),
+        pytest.param(FIRST, {}, Generations("zero"), {"zero": FIRST}, id="never rotated"),
+        pytest.param(FIRST, {"one": ONE}, Generations("zero", next="one"), {"zero": FIRST, "one": ONE}, id="generated"),
         pytest.param(
-            [*FIRST, *ONE], {"one": ONE}, Wanted("one", previous="zero"), {"one": ONE, "zero": FIRST}, id="switched"
+            [*FIRST, *ONE], {"one": ONE}, Generations("zero", next="one"), {"zero": FIRST, "one": ONE}, id="added"
         ),
-        pytest.param([*ONE, *FIRST], {"one": ONE}, Wanted("one"), {"one": ONE}, id="retired"),
         pytest.param(
-            [*ONE, *FIRST], {"one": ONE}, Wanted("zero", previous="one"), {"zero": FIRST, "one": ONE}, id="rolling back"
+            [*FIRST, *ONE],
+            {"one": ONE},
+            Generations("one", previous="zero"),
+            {"one": ONE, "zero": FIRST},
+            id="switched",
         ),
-        pytest.param([*FIRST, *ONE], {"one": ONE}, Wanted("zero"), {"zero": FIRST}, id="rolled back"),
+        pytest.param([*ONE, *FIRST], {"one": ONE}, Generations("one"), {"one": ONE}, id="retired"),
         pytest.param(
-            ONE, {"one": ONE, "two": TWO}, Wanted("one", next="two"), {"one": ONE, "two": TWO}, id="second rotation"
+            [*ONE, *FIRST],
+            {"one": ONE},
+            Generations("zero", previous="one"),
+            {"zero": FIRST, "one": ONE},
+            id="rolling back",
         ),
-        pytest.param(ONE, {"one": ONE}, Wanted("two"), {"two": ONE}, id="host missed a rotation"),
-        pytest.param(FIRST, {}, Wanted("two", previous="one"), {"two": FIRST}, id="host added during a rotation"),
-        pytest.param([], {}, Wanted("zero"), {}, id="no sshd yet"),
+        pytest.param([*FIRST, *ONE], {"one": ONE}, Generations("zero"), {"zero": FIRST}, id="rolled back"),
+        pytest.param(
+            ONE,
+            {"one": ONE, "two": TWO},
+            Generations("one", next="two"),
+            {"one": ONE, "two": TWO},
+            id="second rotation",
+        ),
+        pytest.param(ONE, {"one": ONE}, Generations("two"), {"two": ONE}, id="host missed a rotation"),
+        pytest.param(FIRST, {}, Generations("two", previous="one"), {"two": FIRST}, id="host added during a rotation"),
+        pytest.param([], {}, Generations("zero"), {}, id="no sshd yet"),
     ],
 )
 def test_key_files_are_assigned_to_generations_in_sshd_order(
-    listed: list[str], generated: dict[str, list[str]], wanted: Wanted, expected: dict[str, list[str]]
+    listed: list[str], generated: dict[str, list[str]], wanted: Generations, expected: dict[str, list[str]]
 ) -> None:
-    found = choose(listed, generated, wanted)
+    found = select_key_files(listed, generated, wanted)
     assert found == expected
     assert list(found) == list(expected)  # sshd presents the first key of each type
 
 
 def test_keys_not_listed_by_sshd_are_selected_for_removal() -> None:
-    assert unwanted([*FIRST, *ONE], ONE) == sorted(FIRST)
-    assert unwanted(ONE, [*FIRST, *ONE]) == []
+    assert obsolete_keys([*FIRST, *ONE], ONE) == sorted(FIRST)
+    assert obsolete_keys(ONE, [*FIRST, *ONE]) == []
 
 
 @pytest.mark.parametrize(
@@ -66,7 +80,7 @@ def test_keys_not_listed_by_sshd_are_selected_for_removal() -> None:
     ],
 )
 def test_host_key_is_verified_when_ssh_reports_permission_denied(stderr: str, expected: str) -> None:
-    assert judge(Done(255, "", stderr)) == expected
+    assert handshake_error(CommandResult(255, "", stderr)) == expected
 
 
 @pytest.mark.parametrize(
@@ -79,4 +93,4 @@ def test_host_key_is_verified_when_ssh_reports_permission_denied(stderr: str, ex
     ],
 )
 def test_local_sshd_address_is_derived_from_listen_addresses(listen: list[str], expected: tuple[str, str]) -> None:
-    assert place(listen) == expected
+    assert local_endpoint(listen) == expected

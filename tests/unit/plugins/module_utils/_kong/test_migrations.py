@@ -9,7 +9,7 @@ import json
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import migrations
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.migrations import Schema
@@ -29,12 +29,12 @@ def status_output(schema: Schema) -> str:
 
 @pytest.mark.parametrize("schema", [DONE, EMPTY, NEW, PENDING, BOTH])
 def test_migration_status_is_parsed(schema: Schema) -> None:
-    assert migrations.read(status_output(schema)) == schema
+    assert migrations.parse_status(status_output(schema)) == schema
 
 
 def test_unparsable_status_output_is_quoted_in_the_error() -> None:
     with pytest.raises(Failed, match="no answer in 'nothing'"):
-        migrations.read("nothing")
+        migrations.parse_status("nothing")
 
 
 @pytest.mark.parametrize(
@@ -49,7 +49,7 @@ def test_unparsable_status_output_is_quoted_in_the_error() -> None:
     ],
 )
 def test_next_migration_step_follows_from_the_schema_state(schema: Schema, finish: bool, step: str) -> None:
-    assert migrations.step(schema, finish=finish) == step
+    assert migrations.next_command(schema, finish=finish) == step
 
 
 class Kong:
@@ -58,24 +58,24 @@ class Kong:
     def __init__(self, *states: Schema, busy: int = 0, says: str = "") -> None:
         self.states, self.busy, self.says, self.asked = list(states), busy, says, list[str]()
 
-    def __call__(self, command: str) -> Done:
+    def __call__(self, command: str) -> CommandResult:
         if command == "status":
-            return Done(0, status_output(self.states[0]), "")
+            return CommandResult(0, status_output(self.states[0]), "")
         self.asked.append(command)
         if self.says:
             raise Failed(self.says)
         if self.busy:
             self.busy -= 1
-            return Done(0, "aborted: another node is performing database changes", "")
+            return CommandResult(0, "aborted: another node is performing database changes", "")
         if len(self.states) > 1:
             del self.states[0]
-        return Done(0, "", "")
+        return CommandResult(0, "", "")
 
 
 def migrate(kong: Kong, *, finish: bool = False) -> tuple[list[str], Schema]:
     now = [0.0]
     clock = Clock(lambda: now[0], lambda seconds: now.__setitem__(0, now[0] + seconds))
-    return migrations.bring(kong, finish=finish, seconds=100, clock=clock)
+    return migrations.migrate(kong, finish=finish, seconds=100, clock=clock)
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import Extent, Key
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import Key, Scope
 
 Object = dict[str, Any]
 
@@ -90,24 +90,24 @@ def test_namespaces_and_crds_are_applied_first_and_webhooks_last() -> None:
 def test_applyset_id_matches_the_specification() -> None:
     """The example of kubernetes.io, Well-Known Labels, "applyset.kubernetes.io/id"."""
     known = "applyset-0eFHV8ySqp7XoShsGvyWFQD3s96yqwHmzc4e0HR1dsY-v1"
-    assert applyset.identity("my-set", "test", "Secret") == known
-    assert applyset.identity("my-set", "test") != known
+    assert applyset.applyset_id("my-set", "test", "Secret") == known
+    assert applyset.applyset_id("my-set", "test") != known
 
 
 def test_parent_records_member_kinds_namespaces_and_keys() -> None:
     keys = [Key("apps", "Deployment", "n", "a"), Key("", "Namespace", "", "n"), Key("", "ConfigMap", "home", "b")]
-    parent = applyset.parent("set", "home", applyset.extent(keys))
+    parent = applyset.parent("set", "home", applyset.scope_of(keys))
     assert parent["metadata"]["annotations"] == {
         "applyset.kubernetes.io/tooling": "holdfast/v1",
         "applyset.kubernetes.io/contains-group-kinds": "ConfigMap,Deployment.apps,Namespace",
         "applyset.kubernetes.io/additional-namespaces": "n",
     }
-    known = applyset.known_extent(parent)
-    assert known == Extent(
+    known = applyset.parse_parent(parent)
+    assert known == Scope(
         frozenset({"ConfigMap", "Deployment.apps", "Namespace"}), frozenset({"home", "n"}), frozenset(keys)
     )
     del parent["data"]  # as Holdfast 0.1 wrote it
-    assert applyset.known_extent(parent).members is None
+    assert applyset.parse_parent(parent).members is None
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_parent_records_member_kinds_namespaces_and_keys() -> None:
     ],
 )
 def test_object_key_round_trips_through_its_string_form(item: Key) -> None:
-    assert Key.read(str(item)) == item
+    assert Key.parse(str(item)) == item
 
 
 @pytest.mark.parametrize(
@@ -137,13 +137,13 @@ def test_object_key_round_trips_through_its_string_form(item: Key) -> None:
 )
 def test_parent_not_managed_by_holdfast_is_refused(metadata: Object, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        applyset.known_extent(manifest(metadata={"namespace": "n", **metadata}))
+        applyset.parse_parent(manifest(metadata={"namespace": "n", **metadata}))
 
 
 def test_part_of_label_is_added_to_existing_labels() -> None:
-    labelled = applyset.labelled(manifest(metadata={"labels": {"app": "web"}}), "me")
+    labelled = applyset.with_member_label(manifest(metadata={"labels": {"app": "web"}}), "me")
     assert labelled["metadata"]["labels"] == {"app": "web", applyset.PART_OF: "me"}
-    assert applyset.labelled(manifest(metadata={"labels": None}), "me")["metadata"]["labels"] == {
+    assert applyset.with_member_label(manifest(metadata={"labels": None}), "me")["metadata"]["labels"] == {
         applyset.PART_OF: "me"
     }
 
@@ -152,7 +152,7 @@ def test_part_of_label_is_added_to_existing_labels() -> None:
     ("labels", "another"), [(None, False), ({applyset.PART_OF: "me"}, False), ({applyset.PART_OF: "you"}, True)]
 )
 def test_part_of_label_identifies_members_of_another_set(labels: Object | None, another: bool) -> None:
-    assert applyset.owned_by_another(manifest(metadata={"labels": labels}), "me") is another
+    assert applyset.is_in_another_set(manifest(metadata={"labels": labels}), "me") is another
 
 
 def test_comparison_ignores_server_managed_fields() -> None:
@@ -160,26 +160,26 @@ def test_comparison_ignores_server_managed_fields() -> None:
         metadata={"resourceVersion": "1", "managedFields": [1], "uid": "x"}, data={"a": "1"}, status={"x": 1}
     )
     after = manifest(metadata={"resourceVersion": "2", "generation": 3}, data={"a": "1"})
-    assert applyset.comparable(before) == applyset.comparable(after)
-    assert applyset.comparable(before) != applyset.comparable({**after, "data": {"a": "2"}})
+    assert applyset.without_server_fields(before) == applyset.without_server_fields(after)
+    assert applyset.without_server_fields(before) != applyset.without_server_fields({**after, "data": {"a": "2"}})
 
 
 def test_diff_hides_secret_values() -> None:
     before = manifest("Secret", data={"same": "c2FtZQ==", "other": "b2xk", "gone": "eA=="})
     after = manifest("Secret", data={"same": "c2FtZQ==", "other": "bmV3"}, stringData={"plain": "text"})
-    sides = applyset.difference(before, after)
+    sides = applyset.diff_sides(before, after)
     assert sides[0]["data"] == {"same": "(hidden)", "other": "(hidden), old", "gone": "(hidden), old"}
     assert sides[1]["data"] == {"same": "(hidden)", "other": "(hidden), new"}
     assert sides[1]["stringData"] == {"plain": "(hidden), new"}
     annotated = manifest("Secret", metadata={"annotations": {applyset._LAST_APPLIED: "all of it"}})
-    assert "all of it" not in str(applyset.difference(annotated, None))
+    assert "all of it" not in str(applyset.diff_sides(annotated, None))
 
 
 OWNER = {"ownerReferences": [{"kind": "Service", "name": "web", "uid": "1"}]}
 APPLIED = {"managedFields": [{"manager": "holdfast", "operation": "Apply"}]}
 COPIED = {"managedFields": [{"manager": "kubectl-client-side-apply", "operation": "Update"}]}
-LISTED = Extent(members=frozenset({Key("", "ConfigMap", "n", "a"), Key("", "Namespace", "", "a")}))
-LEGACY = Extent(frozenset({"ConfigMap", "Namespace"}), frozenset({"n"}), None)
+LISTED = Scope(members=frozenset({Key("", "ConfigMap", "n", "a"), Key("", "Namespace", "", "a")}))
+LEGACY = Scope(frozenset({"ConfigMap", "Namespace"}), frozenset({"n"}), None)
 
 
 @pytest.mark.parametrize(
@@ -190,7 +190,7 @@ LEGACY = Extent(frozenset({"ConfigMap", "Namespace"}), frozenset({"n"}), None)
         pytest.param(manifest(metadata={"namespace": "team-b"}), LISTED, False, id="copied to another namespace"),
         pytest.param(manifest("Secret", metadata={"namespace": "n"}), LISTED, False, id="another kind"),
         pytest.param(manifest(name="b", metadata={"namespace": "n"}), LISTED, False, id="copied under another name"),
-        pytest.param(manifest(metadata={"namespace": "n", **APPLIED}), Extent(), False, id="nothing was declared"),
+        pytest.param(manifest(metadata={"namespace": "n", **APPLIED}), Scope(), False, id="nothing was declared"),
         pytest.param(
             manifest(metadata={"namespace": "n", **APPLIED}), LEGACY, True, id="legacy parent, applied by Holdfast"
         ),
@@ -216,9 +216,9 @@ LEGACY = Extent(frozenset({"ConfigMap", "Namespace"}), frozenset({"n"}), None)
         pytest.param(manifest(metadata={"namespace": "n"}), LEGACY, False, id="legacy parent, no field manager"),
     ],
 )
-def test_part_of_label_alone_does_not_make_an_object_prunable(live: Object, known: Extent, prunable: bool) -> None:
-    assert applyset.declared_before(live, known) is prunable
-    assert applyset.left_over({applyset.key(live): live}, [], known) == ([live] if prunable else [])
+def test_part_of_label_alone_does_not_make_an_object_prunable(live: Object, known: Scope, prunable: bool) -> None:
+    assert applyset.was_declared(live, known) is prunable
+    assert applyset.find_prunable({applyset.key(live): live}, [], known) == ([live] if prunable else [])
 
 
 def test_pruning_skips_declared_terminating_and_protected_objects() -> None:
@@ -232,7 +232,7 @@ def test_pruning_skips_declared_terminating_and_protected_objects() -> None:
             manifest(name="going", metadata={"deletionTimestamp": "2026-01-01T00:00:00Z"}),
         )
     }
-    left = applyset.left_over(members, [Key("", "ConfigMap", "", "kept")], Extent(members=frozenset(members)))
+    left = applyset.find_prunable(members, [Key("", "ConfigMap", "", "kept")], Scope(members=frozenset(members)))
     assert [item["metadata"]["name"] for item in left] == ["gone", "old"]
 
 
@@ -278,7 +278,7 @@ def condition(kind: str, status: str = "True", message: str = "") -> Object:
 )
 def test_readiness_reason_for_each_kind(kind: str, spec: Object, status: Object, reason: str) -> None:
     live = manifest(kind, version=GROUPS.get(kind, "apps/v1"), metadata={"generation": 2}, spec=spec, status=status)
-    found = applyset.waiting(live)
+    found = applyset.unready_reason(live)
     assert found.startswith(reason) if reason else not found
 
 
@@ -291,8 +291,8 @@ def test_readiness_reason_for_each_kind(kind: str, spec: Object, status: Object,
 )
 def test_same_kind_in_another_api_group_is_not_waited_for(kind: str, version: str) -> None:
     live = manifest(kind, version=version, spec={"replicas": 3}, status={})
-    assert not applyset.can_wait(live)
-    assert not applyset.waiting(live)
+    assert not applyset.has_readiness_check(live)
+    assert not applyset.unready_reason(live)
 
 
 @pytest.mark.parametrize(
@@ -301,12 +301,12 @@ def test_same_kind_in_another_api_group_is_not_waited_for(kind: str, version: st
 )
 def test_daemonset_readiness_ignores_nodes_that_are_down(available: int, nodes_down: int, reason: str) -> None:
     live = manifest("DaemonSet", version="apps/v1", status={**SCHEDULED, "numberAvailable": available})
-    assert applyset.waiting(live, nodes_down) == reason
+    assert applyset.unready_reason(live, nodes_down) == reason
 
 
 def test_nodes_without_ready_true_count_as_down() -> None:
     conditions = [{"type": "Ready", "status": status} for status in ("True", "False", "Unknown")]
-    assert applyset.down([{"status": {"conditions": [item]}} for item in conditions] + [{}]) == 3
+    assert applyset.count_unready_nodes([{"status": {"conditions": [item]}} for item in conditions] + [{}]) == 3
 
 
 def test_only_nodes_reporting_ready_false_count_as_not_yet_ready() -> None:
@@ -316,7 +316,7 @@ def test_only_nodes_reporting_ready_false_count_as_not_yet_ready() -> None:
         {"metadata": {"name": name}, "status": {"conditions": [{"type": item[0], "status": item[1]} for item in found]}}
         for name, found in conditions.items()
     ]
-    assert applyset.hesitant(nodes) == ["n3"]
+    assert applyset.nodes_reporting_not_ready(nodes) == ["n3"]
 
 
 def test_pod_summary_reports_scheduling_and_image_errors() -> None:
@@ -328,4 +328,4 @@ def test_pod_summary_reports_scheduling_and_image_errors() -> None:
         {"metadata": {"name": "b"}, "status": {"containerStatuses": [pulling]}},
         {"metadata": {"name": "c"}, "status": {"containerStatuses": [creating]}},
     ]
-    assert applyset.pods_say(pods) == "pod a: Unschedulable: 0/3 nodes; pod b: web ErrImageNeverPull: no image"
+    assert applyset.pod_problems(pods) == "pod a: Unschedulable: 0/3 nodes; pod b: web ErrImageNeverPull: no image"

@@ -92,7 +92,7 @@ def request(**spec: Any) -> dict[str, Any]:
     ],
 )
 def test_csr_for_declared_names_is_approved(overrides: dict[str, Any]) -> None:
-    assert approve.judge(request(**overrides), NODES) == ""
+    assert approve.rejection_reason(request(**overrides), NODES) == ""
 
 
 PEM_TEMPLATE = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE REQUEST-----\n"
@@ -140,7 +140,7 @@ PEM_TEMPLATE = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE RE
     ],
 )
 def test_invalid_csr_is_not_approved_and_reason_is_given(overrides: dict[str, Any], reason: str) -> None:
-    refusal = approve.judge(request(**overrides), NODES)
+    refusal = approve.rejection_reason(request(**overrides), NODES)
     assert re.search(reason, refusal), refusal
 
 
@@ -159,7 +159,7 @@ def test_corrupted_csr_is_refused_or_parsed_as_cryptography_parses_it() -> None:
                 )
                 reference = x509.load_der_x509_csr(changed)
                 alternative = reference.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-            except (approve.Refusal, ValueError, x509.ExtensionNotFound, x509.UnsupportedGeneralNameType):
+            except (approve.ApprovalError, ValueError, x509.ExtensionNotFound, x509.UnsupportedGeneralNameType):
                 continue
             assert [text for _, text in subject] == [item.value for item in reference.subject]
             assert names == [str(item.value) for item in alternative]

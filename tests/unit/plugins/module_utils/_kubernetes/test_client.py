@@ -14,7 +14,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Refused, Resource
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client, Resource
 
 
 def document(user: dict[str, str], server: str = "https://127.0.0.1:6443") -> dict[str, Any]:
@@ -75,8 +75,8 @@ def test_resource_path_follows_api_group_and_scope(resource: Resource, path: str
     ],
 )
 def test_error_response_yields_message_reason_and_status(text: bytes, message: str, reason: str) -> None:
-    refusal = kube._refusal(502, text)
-    assert isinstance(refusal, Refused)
+    refusal = kube._api_error(502, text)
+    assert isinstance(refusal, ApiError)
     assert (str(refusal), refusal.reason, refusal.status) == (message, reason, 502)
 
 
@@ -89,7 +89,7 @@ def test_error_response_yields_message_reason_and_status(text: bytes, message: s
     ],
 )
 def test_unready_reason_comes_from_the_ready_condition(conditions: list[dict[str, str]], reason: str) -> None:
-    assert kube.unready({"status": {"conditions": conditions}}) == reason
+    assert kube.not_ready_reason({"status": {"conditions": conditions}}) == reason
 
 
 def scripted(monkeypatch: pytest.MonkeyPatch, responses: list[Exception | bytes], **options: float) -> Client:
@@ -101,7 +101,7 @@ def scripted(monkeypatch: pytest.MonkeyPatch, responses: list[Exception | bytes]
             raise found
         return found
 
-    monkeypatch.setattr(kube, "context", lambda _: None)
+    monkeypatch.setattr(kube, "tls_context", lambda _: None)
     monkeypatch.setattr(Client, "_answer", respond)
     return Client(kube.Access("https://127.0.0.1:1", ""), sleep=lambda _: None, **options)
 
@@ -120,15 +120,15 @@ def test_dropped_connection_is_retried_but_untrusted_certificate_is_not(
     responses: list[Exception | bytes] = [error, b'{"kind": "Status"}']
     client = scripted(monkeypatch, responses)
     if attempts == 1:
-        with pytest.raises(kube.Unreachable, match="self-signed"):
+        with pytest.raises(kube.UnreachableError, match="self-signed"):
             client.request("GET", "/")
     else:
         assert client.request("GET", "/") == {"kind": "Status"}
     assert len(responses) == 2 - attempts
 
 
-FORBIDDEN = Refused("may not", 403, "Forbidden")
-UNREADY = Refused("[-]informer-sync failed", 500)
+FORBIDDEN = ApiError("may not", 403, "Forbidden")
+UNREADY = ApiError("[-]informer-sync failed", 500)
 
 
 @pytest.mark.parametrize(
@@ -145,12 +145,12 @@ def test_forbidden_is_retried_only_while_the_api_server_starts(
     if found == "Status":
         assert client.request("GET", "/")["kind"] == found
     else:
-        with pytest.raises(Refused, match=found):
+        with pytest.raises(ApiError, match=found):
             client.request("GET", "/")
     assert not responses
 
 
 def test_api_server_not_ready_within_timeout_is_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
     client = scripted(monkeypatch, [FORBIDDEN, UNREADY], patience=0)
-    with pytest.raises(kube.Unreachable, match="is not ready"):
+    with pytest.raises(kube.UnreachableError, match="is not ready"):
         client.request("GET", "/")

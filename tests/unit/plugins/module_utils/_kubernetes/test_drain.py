@@ -38,7 +38,7 @@ def budget(name: str, selector: dict[str, Any], allowed: int = 0, namespace: str
     ],
 )
 def test_drain_skips_daemonset_mirror_and_completed_pods(live_pod: dict[str, Any], evicted: bool) -> None:
-    assert drain.leaves(live_pod) is evicted
+    assert drain.must_evict(live_pod) is evicted
 
 
 @pytest.mark.parametrize(
@@ -74,4 +74,4 @@ def test_drain_skips_daemonset_mirror_and_completed_pods(live_pod: dict[str, Any
     ],
 )
 def test_drain_explains_why_a_pod_remains(live_pod: dict[str, Any], budgets: list[dict[str, Any]], reason: str) -> None:
-    assert drain.explain([live_pod], budgets) == [reason]
+    assert drain.eviction_blockers([live_pod], budgets) == [reason]

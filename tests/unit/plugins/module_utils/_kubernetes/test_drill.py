@@ -54,8 +54,8 @@ def metadata(name: str, created: str) -> dict[str, Any]:
     ],
 )
 def test_objects_older_than_the_backup_must_be_in_the_backup(live: dict[str, Any], missing: list[str]) -> None:
-    backup_time = client.moment("2026-11-22T08:30:00Z")
-    assert drill.lacking({"/api/v1/secrets": live}, {"/api/v1/secrets": {"1": {}}}, backup_time) == missing
+    backup_time = client.parse_timestamp("2026-11-22T08:30:00Z")
+    assert drill.missing_objects({"/api/v1/secrets": live}, {"/api/v1/secrets": {"1": {}}}, backup_time) == missing
 
 
 def test_drill_statistics_count_objects_and_round_durations() -> None:
@@ -64,6 +64,6 @@ def test_drill_statistics_count_objects_and_round_durations() -> None:
         "/api/v1/pods": {"3": {}},
         "/api/v1/nodes": {},
     }
-    assert drill.figures(stored, 1.26, 2.0) == {
+    assert drill.statistics(stored, 1.26, 2.0) == {
         "objects": 3, "secrets": 2, "kinds": 2, "recover_seconds": 1.3, "verify_seconds": 2.0,
     }  # fmt: skip

@@ -20,7 +20,7 @@ def config(*names: str) -> str:
 
 
 def test_keys_are_parsed_from_the_encryption_configuration() -> None:
-    assert restore.keys(config("key-1a", "key-2b")) == {"key-1a": "1a==", "key-2b": "2b=="}
+    assert restore.parse_keys(config("key-1a", "key-2b")) == {"key-1a": "1a==", "key-2b": "2b=="}
 
 
 @pytest.mark.parametrize(
@@ -34,7 +34,7 @@ def test_keys_are_parsed_from_the_encryption_configuration() -> None:
 def test_backup_keys_are_appended_after_the_current_keys(
     current_keys: list[str], backup_keys: list[str], names: list[str]
 ) -> None:
-    text = restore.readable(config(*current_keys), config(*backup_keys))
+    text = restore.merge_keys(config(*current_keys), config(*backup_keys))
     assert text == config(*names)
 
 
@@ -61,7 +61,7 @@ apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds{s
     [(METRICS % "success", 1.8e9), (METRICS % "failure", 1.7e9), ("process_start_time_seconds 5\n", 5.0), ("", 0.0)],
 )
 def test_config_load_time_is_last_successful_reload_or_process_start(metrics: str, timestamp: float) -> None:
-    assert encryption.read_at(metrics) == timestamp
+    assert encryption.last_load_time(metrics) == timestamp
 
 
 class PagedEtcd:
@@ -87,5 +87,5 @@ def test_only_secrets_are_counted_by_key_across_pages() -> None:
     values = {f"/registry/secrets/a/{n}".encode(): b"k8s:enc:secretbox:v1:key-1a:" for n in range(5)}
     values |= {b"/registry/secretsx/a": b"", b"/registry/configmaps/a": b"", b"/registry/secrets/b/0": b"k8s\x00"}
     etcd = PagedEtcd(values)
-    assert encryption.count(encryption.stored(etcd)) == {"key-1a": 5, "": 1}
+    assert encryption.count_by_key(encryption.stored_secrets(etcd)) == {"key-1a": 5, "": 1}
     assert etcd.asked == 3

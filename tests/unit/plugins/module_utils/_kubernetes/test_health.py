@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import health
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.health import Reading
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serving import Look
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.health import ProbeResults
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serving import ProbeResults as Look
 
 
 def node(name: str, unschedulable: bool = False, **conditions: str) -> dict[str, Any]:
@@ -26,7 +26,7 @@ def node(name: str, unschedulable: bool = False, **conditions: str) -> dict[str,
     }
 
 
-HEALTHY = Reading(
+HEALTHY = ProbeResults(
     nodes=[node("n1"), node("n2")],
     servers={"https://10.0.1.11:6443": ""},
     names={"10.96.0.10": "", "10.244.1.2": ""},
@@ -35,7 +35,7 @@ HEALTHY = Reading(
 
 
 def test_healthy_cluster_has_no_problems() -> None:
-    assert health.judge(["n1", "n2"], HEALTHY, metrics=True) == []
+    assert health.find_problems(["n1", "n2"], HEALTHY, metrics=True) == []
 
 
 @pytest.mark.parametrize(
@@ -63,18 +63,20 @@ def test_healthy_cluster_has_no_problems() -> None:
         (replace(HEALTHY, metrics=["n1"]), "n2 has no metrics"),
     ],
 )
-def test_each_cluster_problem_is_reported(reading: Reading, problem: str) -> None:
-    problems = health.judge(["n1", "n2"], reading, metrics=True)
+def test_each_cluster_problem_is_reported(reading: ProbeResults, problem: str) -> None:
+    problems = health.find_problems(["n1", "n2"], reading, metrics=True)
     assert problem in problems
     assert len(problems) <= 2
 
 
 def test_missing_metrics_are_ignored_when_not_enabled() -> None:
-    assert health.judge(["n1", "n2"], replace(HEALTHY, metrics="x"), metrics=False) == []
+    assert health.find_problems(["n1", "n2"], replace(HEALTHY, metrics="x"), metrics=False) == []
 
 
 def test_dns_query_is_encoded_per_rfc_1035() -> None:
-    assert health.question(0x1234, "a.bc.") == bytes.fromhex("1234 0100 0001 0000 0000 0000 0161 026263 00 0001 0001")
+    assert health.build_dns_query(0x1234, "a.bc.") == bytes.fromhex(
+        "1234 0100 0001 0000 0000 0000 0161 026263 00 0001 0001"
+    )
 
 
 def header(number: int = 7, flags: int = 0x8180, answers: int = 1) -> bytes:
@@ -94,4 +96,4 @@ def header(number: int = 7, flags: int = 0x8180, answers: int = 1) -> bytes:
     ],
 )
 def test_dns_response_errors_are_described(response: bytes, reported: str) -> None:
-    assert health.verdict(response, 7) == reported
+    assert health.dns_response_error(response, 7) == reported

@@ -14,40 +14,40 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import member, static
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Unreachable
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import UnreachableError
 
 
 @pytest.mark.parametrize(
     ("host", "live", "standing"),
     [
-        (kubernetes_kubeadm.Host(joined=True), True, "member"),
-        (kubernetes_kubeadm.Host(joined=True), False, "member"),
-        (kubernetes_kubeadm.Host(joined=False), True, "joinable"),
-        (kubernetes_kubeadm.Host(joined=False), False, "unformed"),
-        (kubernetes_kubeadm.Host(joined=True, begun="join"), True, "joinable"),
-        (kubernetes_kubeadm.Host(joined=True, begun="init"), True, "founding"),
-        (kubernetes_kubeadm.Host(joined=False, begun="init"), False, "founding"),
-        (kubernetes_kubeadm.Host(joined=True, begun="restore"), False, "unformed"),
+        (kubernetes_kubeadm.HostState(joined=True), True, "member"),
+        (kubernetes_kubeadm.HostState(joined=True), False, "member"),
+        (kubernetes_kubeadm.HostState(joined=False), True, "joinable"),
+        (kubernetes_kubeadm.HostState(joined=False), False, "unformed"),
+        (kubernetes_kubeadm.HostState(joined=True, begun="join"), True, "joinable"),
+        (kubernetes_kubeadm.HostState(joined=True, begun="init"), True, "founding"),
+        (kubernetes_kubeadm.HostState(joined=False, begun="init"), False, "founding"),
+        (kubernetes_kubeadm.HostState(joined=True, begun="restore"), False, "unformed"),
     ],
 )
 def test_membership_state_follows_from_host_and_cluster(
-    host: kubernetes_kubeadm.Host, live: bool, standing: str
+    host: kubernetes_kubeadm.HostState, live: bool, standing: str
 ) -> None:
-    assert kubernetes_kubeadm.standing(host, live=live) == standing
+    assert kubernetes_kubeadm.membership_state(host, live=live) == standing
 
 
 def test_configuration_is_pinned_to_the_installed_version() -> None:
     config = "kind: InitConfiguration\n---\nkubernetesVersion: v1.37.0\nkind: ClusterConfiguration\n"
-    assert "kubernetesVersion: v1.36.3\n" in kubernetes_kubeadm.pinned(config, "v1.36.3")
+    assert "kubernetesVersion: v1.36.3\n" in kubernetes_kubeadm.pin_config(config, "v1.36.3")
 
 
 def test_running_etcd_image_tag_is_kept() -> None:
     config = "etcd:\n  local:\n    imageTag: 3.6.8-0\nkubernetesVersion: v1.37.0\n"
-    assert "    imageTag: 3.6.6-0\n" in kubernetes_kubeadm.pinned(config, "v1.36.3", "3.6.6-0")
-    assert "    imageTag: 3.6.8-0\n" in kubernetes_kubeadm.pinned(config, "v1.36.3")
+    assert "    imageTag: 3.6.6-0\n" in kubernetes_kubeadm.pin_config(config, "v1.36.3", "3.6.6-0")
+    assert "    imageTag: 3.6.8-0\n" in kubernetes_kubeadm.pin_config(config, "v1.36.3")
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def test_etcd_member_keeps_its_data_directory(
         monkeypatch.setattr(kubernetes_kubeadm, name, manifest_dir)
     if existing:
         (directories[stopped] / "etcd.yaml").write_text(f"  - command:\n    - etcd\n    - --data-dir={existing}\n")
-    monkeypatch.setattr(kubernetes_kubeadm, "run", lambda *_, **__: Done(0, "v1.36.3\n", ""))
+    monkeypatch.setattr(kubernetes_kubeadm, "run", lambda *_, **__: CommandResult(0, "v1.36.3\n", ""))
     config = "kind: ClusterConfiguration\netcd:\n  local:\n    dataDir: /var/lib/kubernetes/etcd\n"
     assert f"    dataDir: {kept}\n" in kubernetes_kubeadm.Kubeadm(config).config
 
@@ -83,7 +83,9 @@ def test_etcd_member_keeps_its_data_directory(
 )
 def test_ignored_preflight_errors_are_merged(declared: list[str], more: str, checks: list[str]) -> None:
     line = "kind: InitConfiguration\nnodeRegistration:\n  ignorePreflightErrors: {}\n  name: a\n"
-    assert kubernetes_kubeadm.accepting(line.format(json.dumps(declared)), more) == line.format(json.dumps(checks))
+    assert kubernetes_kubeadm.ignore_preflight_check(line.format(json.dumps(declared)), more) == line.format(
+        json.dumps(checks)
+    )
 
 
 def test_new_member_accepts_nonempty_directory_but_not_old_etcd_data(tmp_path: Path) -> None:
@@ -91,23 +93,23 @@ def test_new_member_accepts_nonempty_directory_but_not_old_etcd_data(tmp_path: P
     (tmp_path / "lost+found").mkdir()
     (tmp_path / "holdfast").mkdir()
     # As kubeadm names it: [ERROR DirAvailable--var-lib-etcd].
-    assert kubernetes_kubeadm.check_data(config) == "DirAvailable-" + str(tmp_path).replace("/", "-")
-    assert kubernetes_kubeadm.check_data("") == ""
+    assert kubernetes_kubeadm.check_data_dir(config) == "DirAvailable-" + str(tmp_path).replace("/", "-")
+    assert kubernetes_kubeadm.check_data_dir("") == ""
     (tmp_path / "member").mkdir()
     with pytest.raises(Failed, match="has the data of an earlier member of etcd"):
-        kubernetes_kubeadm.check_data(config)
+        kubernetes_kubeadm.check_data_dir(config)
 
 
 def test_leaving_node_moves_aside_only_its_own_etcd_data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(kubernetes_kubeadm, "MANIFESTS", tmp_path)
     monkeypatch.setattr(kubernetes_kubeadm, "NETWORK", ())
-    monkeypatch.setattr(kubernetes_kubeadm, "run", lambda *_, **__: Done(0, "", ""))
+    monkeypatch.setattr(kubernetes_kubeadm, "run", lambda *_, **__: CommandResult(0, "", ""))
     data = tmp_path / "etcd"
     (tmp_path / "etcd.yaml").write_text(f"    - --data-dir={data}\n")
     for name in ("member", "holdfast", "removed/member"):
         (data / name).mkdir(parents=True)
         (data / name / "db").write_text(name)
-    assert kubernetes_kubeadm.leave()
+    assert kubernetes_kubeadm.reset()
     assert {path.relative_to(data).as_posix(): path.read_text() for path in data.rglob("db")} == {
         "holdfast/db": "holdfast",
         "removed/member/db": "member",
@@ -121,7 +123,7 @@ def test_pod_processes_exclude_other_services_with_the_same_binary(
     for process, group in groups.items():
         (tmp_path / process).mkdir()
         (tmp_path / process / "cgroup").write_text(group)
-    monkeypatch.setattr(static, "run", lambda *_, **__: Done(0, "7\n8\n9\n", ""))
+    monkeypatch.setattr(static, "run", lambda *_, **__: CommandResult(0, "7\n8\n9\n", ""))
     assert static.processes("etcd", tmp_path) == ["7"]
 
 
@@ -155,7 +157,7 @@ def test_bootstrap_token_allows_authentication_only_and_expires() -> None:
 
 def test_discovery_kubeconfig_contains_the_ca_and_the_user() -> None:
     kubeconfig = json.loads(
-        kubernetes_kubeadm.discovery({"token": "abcdef.0123456789abcdef"}, "https://127.0.0.1:7443", b"CA")
+        kubernetes_kubeadm.discovery_kubeconfig({"token": "abcdef.0123456789abcdef"}, "https://127.0.0.1:7443", b"CA")
     )
     assert kubeconfig["users"][0]["user"] == {"token": "abcdef.0123456789abcdef"}
     assert base64.b64decode(kubeconfig["clusters"][0]["cluster"]["certificate-authority-data"]) == b"CA"
@@ -192,12 +194,12 @@ def pods(etcd: str, api: str = "api") -> dict[str, str]:
 def test_manifest_changes_ignore_and_keep_initial_cluster_flags(
     before: dict[str, str], after: dict[str, str], found: dict[str, str]
 ) -> None:
-    assert static.changes(before, after) == found
+    assert static.changed_manifests(before, after) == found
 
 
 def test_initial_cluster_flags_are_replaced_in_the_etcd_manifest() -> None:
     first = "".join(line for line in JOINED.splitlines(keepends=True) if "initial-cluster" in line)
-    assert static.begun_with(BOOTSTRAPPED, first) == JOINED
+    assert static.with_initial_cluster(BOOTSTRAPPED, first) == JOINED
 
 
 def pod(ready: str, content: str = "") -> dict[str, object]:
@@ -214,12 +216,12 @@ def pod(ready: str, content: str = "") -> dict[str, object]:
     ],
 )
 def test_static_pod_reports_why_it_is_not_ready(found: dict[str, object] | None, reason: str) -> None:
-    assert static.trouble(found) == reason
+    assert static.pod_problem(found) == reason
 
 
 def test_configuration_is_split_into_documents_by_kind() -> None:
     text = "kind: InitConfiguration\na: 1\n---\nb: 2\nkind: ClusterConfiguration\n"
-    assert kubernetes_kubeadm.documents(text) == {
+    assert kubernetes_kubeadm.split_documents(text) == {
         "InitConfiguration": "kind: InitConfiguration\na: 1",
         "ClusterConfiguration": "b: 2\nkind: ClusterConfiguration",
     }
@@ -228,10 +230,10 @@ def test_configuration_is_split_into_documents_by_kind() -> None:
 def test_missing_cluster_configuration_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     content = "a: 1\nkind: InitConfiguration\n"
     monkeypatch.setattr(
-        kubernetes_kubeadm, "run", lambda argv, **_: Done(0, "v1.36.3\n" if "version" in argv else content, "")
+        kubernetes_kubeadm, "run", lambda argv, **_: CommandResult(0, "v1.36.3\n" if "version" in argv else content, "")
     )
     with pytest.raises(Failed, match="no document of kind ClusterConfiguration"):
-        kubernetes_kubeadm.Kubeadm(content).declared()
+        kubernetes_kubeadm.Kubeadm(content).cluster_configuration()
 
 
 def started(timestamp: str) -> dict[str, object]:
@@ -250,7 +252,7 @@ def started(timestamp: str) -> dict[str, object]:
 )
 def test_pod_restart_is_detected_from_container_start_time(found: dict[str, object] | None, restarted: bool) -> None:
     ended = 1795320000.5  # 2026-11-22T04:00:00.5Z
-    assert (static.older(found, ended) == "") == restarted
+    assert (static.not_restarted_since(found, ended) == "") == restarted
 
 
 def test_only_kubeadm_managed_certificates_near_expiry_are_listed() -> None:
@@ -260,7 +262,7 @@ def test_only_kubeadm_managed_certificates_near_expiry_are_listed() -> None:
         {"name": "super-admin.conf", "missing": True, "externallyManaged": False, "residualTime": 0},
         {"name": "front-proxy-client", "missing": False, "externallyManaged": True, "residualTime": 0},
     ]
-    assert member.old(json.dumps({"certificates": certificates}), 100) == ["apiserver"]
+    assert member.expiring_certificates(json.dumps({"certificates": certificates}), 100) == ["apiserver"]
 
 
 def test_missing_subject_alternative_names_are_listed(tmp_path: Path) -> None:
@@ -269,8 +271,8 @@ def test_missing_subject_alternative_names_are_listed(tmp_path: Path) -> None:
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "/dev/null"]
     argv = ["openssl", "req", "-x509", "-subj", "/CN=x", "-addext", names, *key, "-out", str(file)]
     subprocess.run(argv, check=True, capture_output=True)
-    assert not member.unnamed(file, ["api.example.org", "10.78.1.11", "fd00:0::1", "control-a1"])
-    assert member.unnamed(file, ["example.org", "10.78.1.1", "fd00::2", "control-a1"]) == [
+    assert not member.missing_names(file, ["api.example.org", "10.78.1.11", "fd00:0::1", "control-a1"])
+    assert member.missing_names(file, ["example.org", "10.78.1.1", "fd00::2", "control-a1"]) == [
         "example.org",
         "10.78.1.1",
         "fd00::2",
@@ -303,7 +305,7 @@ def test_certificate_is_replaced_only_if_kubeadm_succeeds(
     monkeypatch.setenv("FAIL", str(not fails).lower())
     kubeadm = kubernetes_kubeadm.Kubeadm("apiVersion: v1\nkind: ClusterConfiguration\n", program=str(binary))
     with pytest.raises(Failed) if fails else nullcontext():
-        kubeadm.certify("apiserver")
+        kubeadm.reissue_certificate("apiserver")
     remaining = {path.name: path.read_text().strip() for path in pki.iterdir()}
     expected = "old" if fails else "new"
     assert remaining == {"ca.crt": "old", "ca.key": "old", "apiserver.crt": expected, "apiserver.key": expected}
@@ -316,15 +318,15 @@ class Machine:
         self.manifests, self.aside = root / "manifests", root / "aside"
         self.manifests.mkdir()
         monkeypatch.setattr(static, "MANIFESTS", self.manifests)
-        monkeypatch.setattr(static, "ASIDE", self.aside)
+        monkeypatch.setattr(static, "STOPPED_MANIFESTS", self.aside)
         monkeypatch.setattr(static, "run", self.run)
         monkeypatch.setattr(static, "processes", self.processes)
         for name in static.PODS:
             (self.manifests / f"{name}.yaml").write_text(f"old {name}")
         self.ended: list[str] = []
 
-    def run(self, _argv: list[str], **_: object) -> Done:
-        return Done(0, "", "")
+    def run(self, _argv: list[str], **_: object) -> CommandResult:
+        return CommandResult(0, "", "")
 
     def processes(self, name: str) -> list[str]:
         existing = (self.manifests / f"{name}.yaml").exists()
@@ -338,9 +340,9 @@ class Machine:
 
 def test_api_server_stops_before_etcd_and_keeps_its_manifest(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
-    static.Pods(machine, "a").renew({"etcd": "new etcd", "kube-scheduler": "new kube-scheduler"}, 5)
+    static.Pods(machine, "a").restart_or_roll_back({"etcd": "new etcd", "kube-scheduler": "new kube-scheduler"}, 5)
     assert machine.ended == ["kube-apiserver", "etcd", "kube-scheduler"]
-    assert static.present() == {
+    assert static.current_manifests() == {
         "etcd": "new etcd",
         "kube-apiserver": "old kube-apiserver",
         "kube-controller-manager": "old kube-controller-manager",
@@ -364,30 +366,30 @@ def fail_api_server(machine: Machine, monkeypatch: pytest.MonkeyPatch, text: str
 
 def test_manifests_are_rolled_back_when_a_pod_is_not_ready(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
-    monkeypatch.setattr(static, "BEGINNING", tmp_path / "beginning")
+    monkeypatch.setattr(static, "RESTART_MARKER", tmp_path / "beginning")
     fail_api_server(machine, monkeypatch, FLAG)
-    before = static.present()
+    before = static.current_manifests()
     new = {"etcd": "    image: etcd:2\n", "kube-apiserver": f"--{FLAG}", "kube-scheduler": "new"}
-    with pytest.raises(static.Undone, match=f"(?s){REASON}.*are back, and serve"), static.beginning():
-        static.Pods(machine, "a").renew(new, 5)
-    assert static.present() == {**before, "etcd": new["etcd"]}, "an etcd version change can't be rolled back"
-    assert static.begun() == "", "the restart was not interrupted"
+    with pytest.raises(static.RolledBackError, match=f"(?s){REASON}.*are back, and serve"), static.restarting():
+        static.Pods(machine, "a").restart_or_roll_back(new, 5)
+    assert static.current_manifests() == {**before, "etcd": new["etcd"]}, "an etcd version change can't be rolled back"
+    assert static.read_restart_state() == "", "the restart was not interrupted"
 
 
 def test_failed_rollback_reports_both_errors(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
     fail_api_server(machine, monkeypatch, "")
     with pytest.raises(Failed, match=f"(?s){REASON}.*With the manifests of before: {REASON}") as failed:
-        static.Pods(machine, "a").renew({"kube-apiserver": "new"}, 5)
-    assert not isinstance(failed.value, static.Undone)
-    assert static.present()["kube-apiserver"] == "old kube-apiserver"
+        static.Pods(machine, "a").restart_or_roll_back({"kube-apiserver": "new"}, 5)
+    assert not isinstance(failed.value, static.RolledBackError)
+    assert static.current_manifests()["kube-apiserver"] == "old kube-apiserver"
 
 
 class UnreachableApi:
     """A cluster in which no API server responds."""
 
     def get(self, _path: str) -> dict[str, object]:
-        raise Unreachable("no answer")
+        raise UnreachableError("no answer")
 
 
 def test_cluster_version_is_empty_when_no_api_server_responds() -> None:
@@ -398,11 +400,11 @@ def test_cluster_version_is_empty_when_no_api_server_responds() -> None:
 def test_pod_restart_in_progress_is_distinguished_from_interrupted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(static, "BEGINNING", tmp_path / "beginning")
-    assert static.begun() == ""
-    with static.beginning():
-        assert static.begun() == static.BUSY
-    assert static.begun() == ""
-    with pytest.raises(Failed), static.beginning():
+    monkeypatch.setattr(static, "RESTART_MARKER", tmp_path / "beginning")
+    assert static.read_restart_state() == ""
+    with static.restarting():
+        assert static.read_restart_state() == static.BUSY
+    assert static.read_restart_state() == ""
+    with pytest.raises(Failed), static.restarting():
         raise Failed("a pod does not serve")
-    assert static.begun() == static.CUT_OFF
+    assert static.read_restart_state() == static.INTERRUPTED

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import nodes
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.nodes import Wanted
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.nodes import NodeSpec
 
 OWNED_TAINTS = "platform.holdfast/taints"
 DATA = {"key": "dedicated", "value": "data", "effect": "NoSchedule"}
@@ -48,7 +48,7 @@ def test_invalid_node_declaration_error_names_the_field(declaration: dict[str, A
 
 def test_empty_taint_value_and_null_labels_are_treated_as_unset() -> None:
     wanted = nodes.parse({"n": {"taints": [{"key": "a", "value": "", "effect": "NoExecute"}], "labels": None}})
-    assert wanted["n"] == Wanted(taints=[{"key": "a", "effect": "NoExecute"}])
+    assert wanted["n"] == NodeSpec(taints=[{"key": "a", "effect": "NoExecute"}])
 
 
 @pytest.mark.parametrize(
@@ -68,24 +68,24 @@ def test_empty_taint_value_and_null_labels_are_treated_as_unset() -> None:
 def test_declared_taints_are_merged_with_foreign_taints(
     live: dict[str, Any], declared: list[dict[str, str]], taints: list[dict[str, str]]
 ) -> None:
-    assert nodes.taints(live, Wanted(taints=declared)) == taints
+    assert nodes.desired_taints(live, NodeSpec(taints=declared)) == taints
 
 
 def test_taints_and_ownership_annotation_are_patched_together() -> None:
-    patch = nodes.taints_patch(node(DOWN), Wanted(taints=[DATA]))
+    patch = nodes.taints_patch(node(DOWN), NodeSpec(taints=[DATA]))
     assert patch
     assert patch["metadata"]["resourceVersion"] == "7"
     assert patch["spec"]["taints"] == [DOWN, DATA]
     after = node(DOWN, DATA, ours=json.loads(patch["metadata"]["annotations"][OWNED_TAINTS]))
-    assert nodes.taints_patch(after, Wanted(taints=[DATA])) is None
-    removal = nodes.taints_patch(after, Wanted())
+    assert nodes.taints_patch(after, NodeSpec(taints=[DATA])) is None
+    removal = nodes.taints_patch(after, NodeSpec())
     assert removal
     assert removal["metadata"]["annotations"] == {OWNED_TAINTS: None}
     assert removal["spec"]["taints"] == [DOWN]
 
 
 def test_manifest_has_the_uid_so_a_deleted_node_is_not_recreated() -> None:
-    applied = nodes.manifest(node(), Wanted(labels={"a": "b"}))
+    applied = nodes.manifest(node(), NodeSpec(labels={"a": "b"}))
     assert applied["metadata"] == {"name": "n", "uid": "u", "labels": {"a": "b"}, "annotations": {}}
 
 
@@ -97,6 +97,6 @@ def test_node_diff_omits_fields_of_other_managers() -> None:
         {"manager": "holdfast-nodes", "operation": "Apply", "fieldsV1": fields},
         {"manager": "kubelet", "operation": "Update", "fieldsV1": {"f:metadata": {"f:labels": {"f:os": {}}}}},
     ]
-    seen = nodes.shown(live, live, Wanted(labels={"pool": "data"}))
+    seen = nodes.managed_view(live, live, NodeSpec(labels={"pool": "data"}))
     # `disk` was declared earlier, so the diff must show its removal. The taint ownership annotation is not the site's.
     assert seen == {"labels": {"pool": "data", "disk": "ssd"}, "annotations": {}, "taints": [DATA]}

@@ -24,9 +24,9 @@ MANIFEST = """\
 
 
 def test_force_new_cluster_flag_is_added_only_once() -> None:
-    forced = restore.alone(MANIFEST)
+    forced = restore.with_force_new_cluster(MANIFEST)
     assert forced == MANIFEST.replace("    - etcd\n", "    - etcd\n    - --force-new-cluster\n")
-    assert restore.alone(forced) == forced
+    assert restore.with_force_new_cluster(forced) == forced
 
 
 class Member:
@@ -54,18 +54,18 @@ class Member:
 def test_only_the_sole_surviving_member_may_force_a_new_cluster(
     own_leader: str | None, peers: list[str | None], reason: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(static, "ASIDE", tmp_path)
+    monkeypatch.setattr(static, "STOPPED_MANIFESTS", tmp_path)
     monkeypatch.setattr(static, "MANIFESTS", tmp_path / "manifests")
     peer_members = dict(zip("bc", map(Member, peers), strict=True))
     with pytest.raises(Failed, match="has no etcd"):
-        restore.check_lost(Member(own_leader), peer_members)
+        restore.check_sole_survivor(Member(own_leader), peer_members)
     (tmp_path / "manifests").mkdir()
     (tmp_path / "manifests/etcd.yaml").write_text(MANIFEST)
     if reason:
         with pytest.raises(Failed, match=reason):
-            restore.check_lost(Member(own_leader), peer_members)
+            restore.check_sole_survivor(Member(own_leader), peer_members)
     else:
-        restore.check_lost(Member(own_leader), peer_members)
+        restore.check_sole_survivor(Member(own_leader), peer_members)
     # An interrupted recovery resumes, whatever its etcd reports.
     (tmp_path / "kube-apiserver.yaml").touch()
-    restore.check_lost(Member(own_leader), peer_members)
+    restore.check_sole_survivor(Member(own_leader), peer_members)

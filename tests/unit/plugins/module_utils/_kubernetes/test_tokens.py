@@ -31,12 +31,12 @@ def token(kid: str, subject: str = "system:serviceaccount:shop:default") -> str:
 
 def test_key_id_is_the_hash_of_the_der_encoding() -> None:
     # openssl pkey -pubin -outform DER | openssl dgst -sha256 -binary | basenc --base64url
-    assert tokens.identity(PUBLIC) == "pA8PLil03HaoLfb_4I7Q15lVx5560MINl66Pkkat4cE"
+    assert tokens.key_id(PUBLIC) == "pA8PLil03HaoLfb_4I7Q15lVx5560MINl66Pkkat4cE"
 
 
 def test_key_that_is_not_pem_is_refused() -> None:
     with pytest.raises(Failed, match="has to be PEM"):
-        tokens.identity("none")
+        tokens.key_id("none")
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ def test_key_that_is_not_pem_is_refused() -> None:
     ],
 )
 def test_signing_key_id_is_read_from_service_account_tokens_only(text: str, signer: str) -> None:
-    assert tokens.signer(text) == signer
+    assert tokens.signing_key_id(text) == signer
 
 
 def volume(root: Path, pod: str, text: str, age: float = 0) -> None:
@@ -65,8 +65,8 @@ def volume(root: Path, pod: str, text: str, age: float = 0) -> None:
 def test_pods_with_a_token_of_a_retired_key_are_listed(tmp_path: Path) -> None:
     volume(tmp_path, "one", token("old"))
     volume(tmp_path, "two", token("new"))
-    assert tokens.held(["old"], tmp_path) == ["one"]
-    assert tokens.held(["older"], tmp_path) == []
+    assert tokens.pods_with_old_tokens(["old"], tmp_path) == ["one"]
+    assert tokens.pods_with_old_tokens(["older"], tmp_path) == []
 
 
 def fake_clock() -> Clock:

@@ -17,7 +17,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, generate
 
 OLD, NEW = (generate(Policy(kind="ca")) for _ in range(2))
-OLD_CA, NEW_CA = (trust.signer(ca) for ca in (OLD, NEW))
+OLD_CA, NEW_CA = (trust.signing_ca(ca) for ca in (OLD, NEW))
 CONFIG = """\
 apiVersion: v1
 clusters:
@@ -42,15 +42,15 @@ def leaf(issuer: str, file: Path) -> Path:
 
 
 def test_first_ca_in_the_bundle_is_the_signer() -> None:
-    assert trust.signer(NEW_CA + OLD_CA) == NEW_CA
+    assert trust.signing_ca(NEW_CA + OLD_CA) == NEW_CA
     with pytest.raises(Failed, match="has to be PEM"):
-        trust.signer("")
+        trust.signing_ca("")
 
 
 def test_certificate_is_verified_against_the_signing_ca_only(tmp_path: Path) -> None:
     file = leaf(OLD, tmp_path / "leaf.crt")
-    assert trust.signed(file, OLD_CA + NEW_CA)
-    assert not trust.signed(file, NEW_CA + OLD_CA)
+    assert trust.is_signed_by(file, OLD_CA + NEW_CA)
+    assert not trust.is_signed_by(file, NEW_CA + OLD_CA)
 
 
 @pytest.mark.parametrize(
@@ -63,16 +63,16 @@ def test_certificate_is_verified_against_the_signing_ca_only(tmp_path: Path) -> 
     ],
 )
 def test_kubeconfig_is_rewritten_only_when_the_set_of_cas_changes(before: str, after: str, same: bool) -> None:
-    text = trust.embedded(kubeconfig(before), after)
+    text = trust.with_ca_bundle(kubeconfig(before), after)
     assert text == kubeconfig(before if same else after)
 
 
 def test_embed_skips_missing_files_and_writes_nothing_in_check_mode(tmp_path: Path) -> None:
     present, absent = tmp_path / "admin.conf", tmp_path / "super-admin.conf"
     present.write_text(kubeconfig(OLD_CA))
-    assert trust.embed([present, absent], NEW_CA, check=True) == ["admin.conf"]
+    assert trust.embed_ca_bundle([present, absent], NEW_CA, check=True) == ["admin.conf"]
     assert present.read_text() == kubeconfig(OLD_CA)
-    assert trust.embed([present, absent], NEW_CA) == ["admin.conf"]
+    assert trust.embed_ca_bundle([present, absent], NEW_CA) == ["admin.conf"]
     assert present.read_text() == kubeconfig(NEW_CA)
     assert present.stat().st_mode & 0o777 == 0o600
     assert not absent.exists()
@@ -116,22 +116,22 @@ def kubelet(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Kubelet:
 
 
 def test_kubelet_is_not_restarted_when_the_cas_are_unchanged(kubelet: Kubelet) -> None:
-    assert trust.keep_kubelet(OLD_CA, 1, check=False) == []
+    assert trust.reconcile_kubelet(OLD_CA, 1, check=False) == []
     assert kubelet.restarts == 0
 
 
 def test_kubelet_trusts_both_cas_then_renews_then_drops_the_old_ca(kubelet: Kubelet) -> None:
     both = OLD_CA + NEW_CA
-    assert len(trust.keep_kubelet(both, 1, check=True)) == 2
+    assert len(trust.reconcile_kubelet(both, 1, check=True)) == 2
     assert kubelet.paths["CA"].read_text() == OLD_CA
-    assert len(trust.keep_kubelet(both, 1, check=False)) == 2
+    assert len(trust.reconcile_kubelet(both, 1, check=False)) == 2
     kubelet.signs = NEW
-    assert len(trust.keep_kubelet(NEW_CA + OLD_CA, 1, check=False)) == 2
-    assert trust.signed(kubelet.paths["CLIENT"], NEW_CA)
+    assert len(trust.reconcile_kubelet(NEW_CA + OLD_CA, 1, check=False)) == 2
+    assert trust.is_signed_by(kubelet.paths["CLIENT"], NEW_CA)
     assert not kubelet.paths["SERVER"].exists()
     assert not kubelet.paths["BOOTSTRAP"].exists()
-    assert len(trust.keep_kubelet(NEW_CA, 1, check=False)) == 2
-    assert trust.keep_kubelet(NEW_CA, 1, check=False) == []
+    assert len(trust.reconcile_kubelet(NEW_CA, 1, check=False)) == 2
+    assert trust.reconcile_kubelet(NEW_CA, 1, check=False) == []
     assert kubelet.restarts == 3
 
 
@@ -140,9 +140,9 @@ def test_interrupted_kubelet_certificate_renewal_resumes(kubelet: Kubelet) -> No
     kubelet.paths["CA"].write_text(both)
     kubelet.paths["KUBELET"].write_text(kubeconfig(both))
     with pytest.raises(Failed, match="no certificate of the authority that signs"):
-        trust.keep_kubelet(both, 0, check=False)
+        trust.reconcile_kubelet(both, 0, check=False)
     kubelet.paths["CLIENT"].unlink()
     kubelet.signs = NEW
-    assert trust.keep_kubelet(both, 1, check=False)
+    assert trust.reconcile_kubelet(both, 1, check=False)
     assert not kubelet.paths["BOOTSTRAP"].exists()
-    assert trust.keep_kubelet(both, 1, check=False) == []
+    assert trust.reconcile_kubelet(both, 1, check=False) == []

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import version as kube_version
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.version import Look
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.version import ClusterVersions
 
 METRICS = """\
 # HELP apiserver_requested_deprecated_apis [STABLE] Gauge of deprecated APIs that have been requested
@@ -53,17 +53,19 @@ def test_invalid_version_is_named_in_the_error() -> None:
 def test_upgrade_is_checked_against_the_version_skew_policy(
     servers: dict[str, str], kubelets: dict[str, str], reason: str
 ) -> None:
-    assert kube_version.judge("v1.36.3", Look(servers, kubelets)) == ([reason] if reason else [])
+    assert kube_version.upgrade_blockers("v1.36.3", ClusterVersions(servers, kubelets)) == ([reason] if reason else [])
 
 
 def test_outdated_servers_and_outdated_or_drained_nodes_need_upgrade() -> None:
-    reading = Look({"a": "v1.36.3", "b": "v1.35.4"}, {"n": "v1.35.4", "m": "v1.36.3", "o": "v1.36.3"}, drained=["o"])
-    assert reading.servers_due("v1.36.3") == ["b"]
-    assert reading.nodes_due("v1.36.3") == ["n", "o"]
+    reading = ClusterVersions(
+        {"a": "v1.36.3", "b": "v1.35.4"}, {"n": "v1.35.4", "m": "v1.36.3", "o": "v1.36.3"}, drained=["o"]
+    )
+    assert reading.outdated_servers("v1.36.3") == ["b"]
+    assert reading.outdated_nodes("v1.36.3") == ["n", "o"]
 
 
 def test_used_apis_removed_in_the_target_version_are_listed() -> None:
-    reading = Look({}, {}, removed=kube_version.removed_apis(METRICS))
+    reading = ClusterVersions({}, {}, removed=kube_version.removed_apis(METRICS))
     assert reading.removed == {"policy/v1beta1/budgets": "1.36", "x/v2/y": "1.40"}
-    assert kube_version.gone(reading, "v1.36.3") == ["policy/v1beta1/budgets"]
-    assert kube_version.gone(reading, "v1.35.4") == []
+    assert kube_version.apis_removed_by(reading, "v1.36.3") == ["policy/v1beta1/budgets"]
+    assert kube_version.apis_removed_by(reading, "v1.35.4") == []

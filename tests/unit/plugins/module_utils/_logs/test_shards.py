@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.shards import capacity, needed
+from ansible_collections.holdfast.platform.plugins.module_utils._logs.shards import capacity, required_shards
 
 
 def test_needed_shards_count_every_day_tier_and_replica():
-    assert needed({"short": 7, "long": 30, "audit": 365, "traces": 7}, 1) == 842
+    assert required_shards({"short": 7, "long": 30, "audit": 365, "traces": 7}, 1) == 842
 
 
 @pytest.mark.parametrize(

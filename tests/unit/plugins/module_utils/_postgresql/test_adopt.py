@@ -39,8 +39,8 @@ def test_parse_reads_status_data_directory_and_unit() -> None:
 
 def test_choose_picks_the_running_server_or_the_only_server() -> None:
     old, shop = adopt.parse(LISTING)[:2]
-    assert adopt.choose([old, shop], "17") == shop
-    assert adopt.choose([old], "15") == old
+    assert adopt.select_server([old, shop], "17") == shop
+    assert adopt.select_server([old], "15") == old
 
 
 @pytest.mark.parametrize(
@@ -56,11 +56,11 @@ def test_choose_refuses_no_server_several_servers_or_wrong_version(
 ) -> None:
     servers = adopt.parse(LISTING)
     with pytest.raises(Failed, match=reason):
-        adopt.choose([servers[line] for line in lines], version)
+        adopt.select_server([servers[line] for line in lines], version)
 
 
 def test_server_with_package_defaults_can_be_adopted() -> None:
-    assert adopt.reasons(FACTS, {}) == []
+    assert adopt.adoption_blockers(FACTS, {}) == []
     assert adopt.warnings(FACTS) == []
 
 
@@ -79,7 +79,7 @@ def test_server_with_package_defaults_can_be_adopted() -> None:
     ],
 )
 def test_adoption_blockers_are_reported(facts: dict[str, Any], reason: str) -> None:
-    (reported,) = adopt.reasons({**FACTS, **facts}, {"shared_preload_libraries": "pgaudit"})
+    (reported,) = adopt.adoption_blockers({**FACTS, **facts}, {"shared_preload_libraries": "pgaudit"})
     assert reason in reported
 
 
@@ -87,15 +87,15 @@ def test_locales_and_extensions_missing_on_members_are_reported() -> None:
     facts = {"locales": ["C", "de_DE.UTF-8", "sr_RS.UTF-8@latin"], "extensions": ["plpgsql", "vector"]}
     old = ["C", "C.utf8", "de_DE.utf8", "sr_RS.utf8@latin", "plpgsql", "vector"]
     members = {"a1": old, "b1": ["C", "plpgsql", "vector", "sr_RS.utf8@latin"], "c1": ["C", "plpgsql"]}
-    (reported,) = adopt.lacking(facts, "a1", members)
+    (reported,) = adopt.missing_dependencies(facts, "a1", members)
     assert "(b1: de_DE.utf8; c1: de_DE.utf8, sr_RS.utf8@latin, vector)" in reported
-    assert adopt.lacking(facts, "a1", {"a1": old, "b1": old}) == []
-    assert adopt.lacking(facts, "a1", {"a1": [], "b1": []}) == []  # check mode
+    assert adopt.missing_dependencies(facts, "a1", {"a1": old, "b1": old}) == []
+    assert adopt.missing_dependencies(facts, "a1", {"a1": [], "b1": []}) == []  # check mode
 
 
 def test_settings_are_carried_over_unless_the_site_declares_them() -> None:
     settings = {**FACTS["settings"], "work_mem": "64MB", "max_connections": "500", "TimeZone": "Europe/Berlin"}
-    kept = adopt.kept({**settings, "app.motto": "it's"}, {"MAX_CONNECTIONS": 200})
+    kept = adopt.inherited_settings({**settings, "app.motto": "it's"}, {"MAX_CONNECTIONS": 200})
     assert kept == {"work_mem": "64MB", "TimeZone": "Europe/Berlin", "app.motto": "it's"}
     assert adopt.configuration(kept).splitlines()[1:] == [
         "TimeZone = 'Europe/Berlin'",

@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 
 NOW = 1_800_000_000.0
 HOUR = 3600
-POLICY = rules.Wish(every=6 * HOUR, rpo=300)
+POLICY = rules.Policy(every=6 * HOUR, rpo=300)
 
 
 def full_backup(hours: float, **changes: Any) -> dict[str, Any]:
@@ -91,7 +91,7 @@ GOOD = {"backups": [full_backup(9), full_backup(3)]}
     ],
 )
 def test_judge_reports_backup_and_wal_archive_problems(backup_report: dict[str, Any], problems: list[str]) -> None:
-    assert rules.judge(POLICY, backup_report) == problems
+    assert rules.find_problems(POLICY, backup_report) == problems
 
 
 @pytest.mark.parametrize(
@@ -116,7 +116,7 @@ def test_judge_reports_backup_and_wal_archive_problems(backup_report: dict[str, 
     ],
 )
 def test_rollback_needs_a_recent_valid_backup_in_any_store(stores: dict[str, Any], reason: str) -> None:
-    assert rules.way_back(POLICY, report(stores)) == reason
+    assert rules.rollback_blocker(POLICY, report(stores)) == reason
 
 
 @pytest.mark.parametrize(
@@ -129,12 +129,12 @@ def test_rollback_needs_a_recent_valid_backup_in_any_store(stores: dict[str, Any
     ],
 )
 def test_first_backup_is_awaited_while_a_reachable_store_is_empty(stores: dict[str, Any], awaited: bool) -> None:
-    assert rules.first_awaited(report(stores)) is awaited
+    assert rules.awaits_initial_backup(report(stores)) is awaited
 
 
 def test_run_metrics_list_successful_and_failed_stores() -> None:
     backup_result = {"label": "20270115-080000F", "seconds": 4.25, "bytes": 1000, "stored_bytes": 100}
-    assert rules.figures({"stores": {"a": backup_result, "b": {"error": "down"}}}) == {
+    assert rules.summarize_run({"stores": {"a": backup_result, "b": {"error": "down"}}}) == {
         "label": "20270115-080000F",
         "seconds": 4.2,
         "bytes": 1000,
@@ -194,6 +194,6 @@ def pgbackrest_info(*stores: tuple[int, list[tuple[int, int]]]) -> list[dict[str
 def test_bootstrap_check_reports_backups_of_a_previous_cluster(
     info: list[dict[str, Any]], names: list[str], message: str
 ) -> None:
-    losses = rules.left_behind(info)
+    losses = rules.abandoned_clusters(info)
     assert [loss.name for loss in losses] == names
     assert message in "".join(loss.what for loss in losses) if message else not losses

@@ -31,7 +31,7 @@ def test_error_fails_the_module_with_a_prefixed_message(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     module: Any = Module()
-    with pytest.raises(SystemExit) as raised, driver.telling(module):
+    with pytest.raises(SystemExit) as raised, driver.report_errors(module):
         assert Path.cwd() == Path("/")
         raise error
     assert str(raised.value) == message

@@ -19,10 +19,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guar
     merge,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    AbsentError,
     Client,
     FailedError,
-    LostError,
+    ResponseLostError,
+    UnreachableError,
 )
 
 MB = 1024 * 1024
@@ -122,7 +122,7 @@ def test_guard_lists_the_reasons_not_to_stop_a_member(state: State, name: str, r
     ],
 )
 def test_switchover_candidate_is_the_best_eligible_standby(state: State, successor: str) -> None:
-    assert state.leads("a")
+    assert state.is_leader("a")
     assert state.successor("a") == successor
 
 
@@ -233,8 +233,8 @@ def test_renamed_hosts_are_matched_to_members_by_address(restarted: tuple[str, .
     state = adapter.load()
     assert sorted(state.members) == ["pg1", "pg2", "pg3"]
     assert [state.reasons(name) for name in state.members] == [[], [], []]
-    assert state.leads("pg1")
-    adapter.hand_over("pg1", "pg2")
+    assert state.is_leader("pg1")
+    adapter.switch_over("pg1", "pg2")
     candidate = "pg2" if restarted else "db2"
     assert client.asked == [("https://10.0.0.1:8008", "/switchover", {"leader": "db1", "candidate": candidate})]
     assert {name for name in state.members if adapter.overdue(name)} == {"pg1", "pg2", "pg3"} - set(restarted)
@@ -245,16 +245,16 @@ def test_renamed_hosts_are_matched_to_members_by_address(restarted: tuple[str, .
     [
         (None, False),
         (FailedError("https://a: HTTP 503: Switchover status unknown", 503), False),
-        (LostError("https://a: timed out"), False),
+        (ResponseLostError("https://a: timed out"), False),
         (FailedError("https://a: HTTP 412: candidate name does not match with sync_standby", 412), True),
         (FailedError("https://a: HTTP 503: Switchover failed", 503), True),
-        (AbsentError("https://a: Connection refused"), True),
+        (UnreachableError("https://a: Connection refused"), True),
     ],
 )
 def test_switchover_with_unknown_outcome_is_not_a_failure(outcome: Exception | None, refused: bool) -> None:
     adapter = Adapter(FakeClient({}, {"https://a": {}}, outcome), {"a": "https://a"}, 1)
     if refused:
         with pytest.raises(Failed, match="did not carry out /switchover"):
-            adapter.hand_over("a", "b")
+            adapter.switch_over("a", "b")
     else:
-        adapter.hand_over("a", "b")
+        adapter.switch_over("a", "b")

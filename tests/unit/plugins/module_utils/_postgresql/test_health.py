@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.health import (
-    Seen,
-    Wish,
-    judge_client,
-    judge_cluster,
+    Expected,
+    ProbeResult,
+    check_client,
+    check_cluster,
 )
 
 NAMES = ("data-a1", "data-b1", "data-c1")
@@ -147,16 +147,18 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
 def test_judge_cluster_reports_leader_member_and_replication_problems(
     response: dict[str, Any], problems: list[str]
 ) -> None:
-    assert judge_cluster(Wish(NAMES, synchronous=True), response) == problems
+    assert check_cluster(Expected(NAMES, synchronous=True), response) == problems
 
 
 @pytest.mark.parametrize(
     ("declared", "response", "problems"),
     [
-        pytest.param(Wish(NAMES, synchronous=False), cluster(b={"role": "replica"}), [], id="asynchronous on purpose"),
-        pytest.param(Wish(("data-a1",), synchronous=True), {"members": [LEADER]}, [], id="one member only"),
         pytest.param(
-            Wish(NAMES, synchronous=True, lag=10),
+            Expected(NAMES, synchronous=False), cluster(b={"role": "replica"}), [], id="asynchronous on purpose"
+        ),
+        pytest.param(Expected(("data-a1",), synchronous=True), {"members": [LEADER]}, [], id="one member only"),
+        pytest.param(
+            Expected(NAMES, synchronous=True, lag=10),
             cluster(b={"lag": 11}),
             ["data-b1 lags by 11 bytes"],
             id="a lower lag limit",
@@ -164,20 +166,20 @@ def test_judge_cluster_reports_leader_member_and_replication_problems(
     ],
 )
 def test_judge_cluster_uses_declared_members_sync_mode_and_lag_limit(
-    declared: Wish, response: dict[str, Any], problems: list[str]
+    declared: Expected, response: dict[str, Any], problems: list[str]
 ) -> None:
-    assert judge_cluster(declared, response) == problems
+    assert check_cluster(declared, response) == problems
 
 
 def test_settings_are_compared_in_the_units_of_the_server() -> None:
-    observed = Seen(
+    observed = ProbeResult(
         False,
         {"shared_buffers": "1GB", "log_min_duration_statement": "250ms", "wal_log_hints": "on"},
         {"shared_buffers": "8kB", "log_min_duration_statement": "ms"},
     )
     desired = {"shared_buffers": "1024MB", "log_min_duration_statement": 250, "wal_log_hints": True}
-    assert judge_client("pool", observed, replica=False, settings=desired) == []
-    assert judge_client("pool", observed, replica=False, settings={"log_min_duration_statement": 251}) == [
+    assert check_client("pool", observed, replica=False, settings=desired) == []
+    assert check_client("pool", observed, replica=False, settings={"log_min_duration_statement": 251}) == [
         "pool: log_min_duration_statement is '250ms', not '251'"
     ]
 
@@ -185,15 +187,15 @@ def test_settings_are_compared_in_the_units_of_the_server() -> None:
 @pytest.mark.parametrize(
     ("observed", "replica", "problems"),
     [
-        (Seen(replica=False, settings={"max_connections": "200", "data_checksums": "on"}), False, []),
-        (Seen(replica=True, settings={"max_connections": "200", "data_checksums": "on"}), True, []),
+        (ProbeResult(replica=False, settings={"max_connections": "200", "data_checksums": "on"}), False, []),
+        (ProbeResult(replica=True, settings={"max_connections": "200", "data_checksums": "on"}), True, []),
         (
-            Seen(replica=True, settings={"max_connections": "200", "data_checksums": "on"}),
+            ProbeResult(replica=True, settings={"max_connections": "200", "data_checksums": "on"}),
             False,
             ["pool leads to a replica, not to a leader"],
         ),
         (
-            Seen(replica=False, settings={"max_connections": "100"}),
+            ProbeResult(replica=False, settings={"max_connections": "100"}),
             True,
             [
                 "pool leads to a leader, not to a replica",
@@ -205,7 +207,7 @@ def test_settings_are_compared_in_the_units_of_the_server() -> None:
     ],
 )
 def test_judge_client_reports_wrong_role_settings_and_connection_errors(
-    observed: Seen | str, replica: bool, problems: list[str]
+    observed: ProbeResult | str, replica: bool, problems: list[str]
 ) -> None:
     settings = {"data_checksums": "on", "max_connections": 200}
-    assert judge_client("pool", observed, replica=replica, settings=settings) == problems
+    assert check_client("pool", observed, replica=replica, settings=settings) == problems

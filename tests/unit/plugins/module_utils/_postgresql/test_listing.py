@@ -8,7 +8,10 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.listing import SEGMENT_BYTES, window
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.pgbackrest_choice import Backup, Lineage
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.pgbackrest_choice import (
+    Backup,
+    TimelineHistory,
+)
 
 
 def backup(segment, timeline=1, *, damaged=False):
@@ -22,16 +25,16 @@ def wal(*segments, timeline=1, later=0):
 @pytest.mark.parametrize(
     ("backups", "lineage", "archived", "expected"),
     [
-        ([backup(2), backup(4)], Lineage(1), wal(2, 3, 4, 5), (20, 55)),
-        ([backup(2), backup(4)], Lineage(1), wal(2, 4, 5), (40, 55)),
-        ([backup(255)], Lineage(1), wal(255, 256), (2550, 2565)),
-        ([backup(2, damaged=True), backup(4)], Lineage(1), wal(2, 3, 4), (40, 45)),
-        ([backup(2)], Lineage(1), wal(2, 4), None),
-        ([backup(2)], Lineage(1), {}, None),
+        ([backup(2), backup(4)], TimelineHistory(1), wal(2, 3, 4, 5), (20, 55)),
+        ([backup(2), backup(4)], TimelineHistory(1), wal(2, 4, 5), (40, 55)),
+        ([backup(255)], TimelineHistory(1), wal(255, 256), (2550, 2565)),
+        ([backup(2, damaged=True), backup(4)], TimelineHistory(1), wal(2, 3, 4), (40, 45)),
+        ([backup(2)], TimelineHistory(1), wal(2, 4), None),
+        ([backup(2)], TimelineHistory(1), {}, None),
         # A restore ended in segment 3: the later backup and WAL of timeline 1 are abandoned.
         (
             [backup(2), backup(6)],
-            Lineage(2, {1: 3 * SEGMENT_BYTES + 9}),
+            TimelineHistory(2, {1: 3 * SEGMENT_BYTES + 9}),
             wal(2, 3, 4, 5, 6) | wal(3, 4, timeline=2, later=100),
             (20, 145),
         ),

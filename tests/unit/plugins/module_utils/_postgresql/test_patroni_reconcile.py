@@ -17,10 +17,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
     reconcile,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    AbsentError,
     FailedError,
-    LostError,
+    ResponseLostError,
     UnavailableError,
+    UnreachableError,
 )
 
 A, B, C = "https://a:8008", "https://b:8008", "https://c:8008"
@@ -45,14 +45,14 @@ class Cluster:
         for url in self.urls:
             try:
                 return url, self.request(url, path)
-            except AbsentError:
+            except UnreachableError:
                 continue
         raise UnavailableError([f"{url}: refused" for url in self.urls], absent=True)
 
     def request(self, url: str, path: str, *, method: str = "GET", body: object = None) -> Any:
         self.calls.append((method, url, path))
         if url in self.down:
-            raise AbsentError(f"{url}: refused")
+            raise UnreachableError(f"{url}: refused")
         if method == "PATCH":
             if self.before_patch:
                 self.before_patch.pop(0)()
@@ -146,7 +146,7 @@ def test_lost_patch_response_is_verified_without_a_second_patch(written: bool) -
 
     def lose_response() -> None:
         cluster.config = RAISED if written else CURRENT
-        raise LostError("timed out")
+        raise ResponseLostError("timed out")
 
     cluster.before_patch = [lose_response]
     if written:

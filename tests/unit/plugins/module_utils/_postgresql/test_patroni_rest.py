@@ -22,11 +22,11 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    AbsentError,
     Client,
     FailedError,
-    LostError,
+    ResponseLostError,
     UnavailableError,
+    UnreachableError,
 )
 
 
@@ -154,15 +154,15 @@ def test_lost_response_is_distinguished_from_an_unsent_request(
     member: str, closed_url: str, certificates: Path
 ) -> None:
     """Only a member that may have received the request may have executed it."""
-    with pytest.raises(LostError, match=member):
+    with pytest.raises(ResponseLostError, match=member):
         _client([member], certificates).request(member, "/lost", method="PATCH", body={})
     for client, url in (
         (_client([closed_url], certificates), closed_url),
         (_client([member], certificates, "missing"), member),
     ):
-        with pytest.raises(AbsentError) as error:
+        with pytest.raises(UnreachableError) as error:
             client.request(url, "/config")
-        assert not isinstance(error.value, LostError)
+        assert not isinstance(error.value, ResponseLostError)
 
 
 def test_first_returns_the_first_member_that_responds(member: str, closed_url: str, certificates: Path) -> None:
@@ -218,7 +218,7 @@ def test_request_to_an_unresponsive_member_times_out(certificates: Path, monkeyp
         silent.bind(("127.0.0.1", 0))
         silent.listen()
         url = f"https://127.0.0.1:{silent.getsockname()[1]}"
-        with pytest.raises(AbsentError, match="timed out"):
+        with pytest.raises(UnreachableError, match="timed out"):
             _client([url], certificates).request(url, "/config")
         with pytest.raises(UnavailableError, match="timed out"):
             _client([url], certificates).first("/config", timeout=0.2)

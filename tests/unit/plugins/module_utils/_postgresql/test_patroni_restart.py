@@ -62,7 +62,7 @@ RAISED, LOWERED, RESIZED = (
     ],
 )
 def test_next_member_to_restart_depends_on_the_pending_changes(members: list[Member], name: str) -> None:
-    assert patroni_restart.due(State({member.name: member for member in members})) == name
+    assert patroni_restart.next_to_restart(State({member.name: member for member in members})) == name
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_next_member_to_restart_depends_on_the_pending_changes(members: list[Mem
 def test_leader_restarts_in_place_only_if_limits_are_only_lowered(
     changes: dict[str, tuple[str, str]], in_place: bool
 ) -> None:
-    assert patroni_restart.in_place(restart_pending(A, **changes)) is in_place
+    assert patroni_restart.restarts_in_place(restart_pending(A, **changes)) is in_place
 
 
 class Cluster:
@@ -100,13 +100,13 @@ class Cluster:
         else:
             self.members[name] = replace(member, pending={}, pending_restart=False)
 
-    def hand_over(self, name: str, successor: str) -> None:
+    def switch_over(self, name: str, successor: str) -> None:
         self.members[name] = replace(B, name=name)  # demoted and restarted
         self.members[successor] = replace(self.members[successor], role="leader", streaming=False)
 
     def carry_out(self) -> list[str]:
         clock = wait.Clock(lambda: self.now, lambda seconds: setattr(self, "now", self.now + seconds))
-        return patroni_restart.carry_out(self, lambda _: Lock(), 10, clock)
+        return patroni_restart.rolling_restart(self, lambda _: Lock(), 10, clock)
 
 
 class Lock:
@@ -161,4 +161,4 @@ def test_guard_refusal_leaves_the_restart_pending_for_the_next_run() -> None:
 def test_first_member_to_restart_is_predicted_for_a_planned_change(
     restart: Restart, members: tuple[Member, ...], name: str
 ) -> None:
-    assert patroni_restart.first(Cluster(*members).load(), restart) == name
+    assert patroni_restart.first_to_restart(Cluster(*members).load(), restart) == name

@@ -107,12 +107,12 @@ BACKUPS = (backup("A", 100), backup("B", 200), backup("A", 100, 2), backup("C", 
 def test_choose_picks_latest_reachable_backup_before_the_target(
     target: choice.Target, repositories: tuple[choice.Repository, ...], label: str | None, chosen: tuple[str, int]
 ) -> None:
-    found = choice.choose(target, choice.Stock(repositories, BACKUPS), label)
+    found = choice.select_backup(target, choice.Catalog(repositories, BACKUPS), label)
     assert (found.label, found.repo) == chosen
 
 
 #: Timeline 2 branched off timeline 1 at 250; timeline 3 branched off timeline 2 at 500.
-SECOND, THIRD = choice.Lineage(2, {1: 250}), choice.Lineage(3, {1: 250, 2: 500})
+SECOND, THIRD = choice.TimelineHistory(2, {1: 250}), choice.TimelineHistory(3, {1: 250, 2: 500})
 
 
 @pytest.mark.parametrize(
@@ -121,24 +121,24 @@ SECOND, THIRD = choice.Lineage(2, {1: 250}), choice.Lineage(3, {1: 250, 2: 500})
         pytest.param(at(450), SECOND, "D", id="latest backup on the target timeline"),
         pytest.param(at(350), SECOND, "B", id="skips a backup taken after the branch point of a restore"),
         pytest.param(choice.Target(), THIRD, "D", id="backup from before a failover"),
-        pytest.param(at(350), choice.Lineage(1), "C", id="abandoned history, on its own timeline"),
+        pytest.param(at(350), choice.TimelineHistory(1), "C", id="abandoned history, on its own timeline"),
     ],
 )
 def test_chosen_backup_is_in_the_history_of_the_target_timeline(
-    target: choice.Target, lineage: choice.Lineage, chosen: str
+    target: choice.Target, lineage: choice.TimelineHistory, chosen: str
 ) -> None:
-    assert choice.choose(target, choice.Stock(REACHABLE, BACKUPS, {"77": lineage})).label == chosen
+    assert choice.select_backup(target, choice.Catalog(REACHABLE, BACKUPS, {"77": lineage})).label == chosen
 
 
 def test_corrupt_backup_is_chosen_only_by_label() -> None:
-    stock = choice.Stock(REACHABLE, (backup("A", 100), backup("B", 200, damaged=True)))
-    assert choice.choose(choice.Target(), stock).label == "A"
-    assert choice.choose(choice.Target(), stock, "B").label == "B"
+    stock = choice.Catalog(REACHABLE, (backup("A", 100), backup("B", 200, damaged=True)))
+    assert choice.select_backup(choice.Target(), stock).label == "A"
+    assert choice.select_backup(choice.Target(), stock, "B").label == "B"
 
 
 def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
     text = "1\t0/5000000\tno recovery target specified\n\n2\t1/A0\tbefore 2026-11-21 11:00:00+00\n"
-    assert choice.parse_history(3, text) == choice.Lineage(3, {1: 0x5000000, 2: 0x1000000A0})
+    assert choice.parse_history(3, text) == choice.TimelineHistory(3, {1: 0x5000000, 2: 0x1000000A0})
 
 
 @pytest.mark.parametrize(
@@ -146,38 +146,43 @@ def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
     [
         (
             at(50),
-            choice.Stock(REACHABLE, BACKUPS),
+            choice.Catalog(REACHABLE, BACKUPS),
             None,
             "no backup ends before time .*the oldest, A, ended at 1970-01-01 00:01",
         ),
         (
             at(150),
-            choice.Stock(FIRST_UNREACHABLE, BACKUPS[:2]),
+            choice.Catalog(FIRST_UNREACHABLE, BACKUPS[:2]),
             None,
             "no backup in the repositories.*repository 1: .Host",
         ),
-        (at(150), choice.Stock(FIRST_UNREACHABLE[:1], BACKUPS), None, "no repository can be read: repository 1: .Host"),
-        (at(150), choice.Stock((), ()), None, "none is configured"),
-        (choice.Target(), choice.Stock(REACHABLE, BACKUPS), "Z", "there is no backup Z; there are D, C, B, A"),
+        (
+            at(150),
+            choice.Catalog(FIRST_UNREACHABLE[:1], BACKUPS),
+            None,
+            "no repository can be read: repository 1: .Host",
+        ),
+        (at(150), choice.Catalog((), ()), None, "none is configured"),
+        (choice.Target(), choice.Catalog(REACHABLE, BACKUPS), "Z", "there is no backup Z; there are D, C, B, A"),
         (
             choice.Target(),
-            choice.Stock(REACHABLE, (backup("A", 100, damaged=True),)),
+            choice.Catalog(REACHABLE, (backup("A", 100, damaged=True),)),
             None,
             "damaged pages in A; .*name it",
         ),
         (
             choice.Target(),
-            choice.Stock(REACHABLE, BACKUPS[3:4], {"77": SECOND}),
+            choice.Catalog(REACHABLE, BACKUPS[3:4], {"77": SECOND}),
             None,
             r"no way leads to the newest state from C \(timeline 1\)",
         ),
     ],
 )
 def test_choose_explains_why_no_backup_is_usable(
-    target: choice.Target, stock: choice.Stock, label: str | None, reason: str
+    target: choice.Target, stock: choice.Catalog, label: str | None, reason: str
 ) -> None:
     with pytest.raises(Failed, match=reason):
-        choice.choose(target, stock, label)
+        choice.select_backup(target, stock, label)
 
 
 INFO = [
@@ -238,7 +243,7 @@ def test_parse_info_rejects_invalid_json_and_a_missing_stanza(text: str, reason:
     ],
 )
 def test_restore_arguments_pause_recovery_at_the_target(target: choice.Target, options: list[str]) -> None:
-    assert choice.arguments(target, backup("A", 1)) == ["--set=A", "--repo=1", *options]
+    assert choice.restore_options(target, backup("A", 1)) == ["--set=A", "--repo=1", *options]
 
 
 @pytest.mark.parametrize(

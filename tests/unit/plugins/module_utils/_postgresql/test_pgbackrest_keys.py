@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Done, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_keys as keys
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.pgbackrest_keys import Passphrases
 
@@ -87,7 +87,7 @@ def test_each_rotation_phase_keeps_the_passphrase_in_use_valid(
     assert keys.ensure(repo, passphrases, check=False) is (before != after)
     assert repo.open_to == [after, after]
     assert repo.always(in_use)
-    assert not [*keys.closed(repo, passphrases), *keys.still_open(repo, passphrases)]
+    assert not [*keys.check_accepted(repo, passphrases), *keys.check_retired(repo, passphrases)]
     assert not keys.ensure(repo, passphrases, check=False)
 
 
@@ -115,33 +115,37 @@ def test_repository_with_an_unknown_passphrase_fails_unchanged() -> None:
 def test_uninitialized_repository_needs_no_change() -> None:
     repo = Repository()
     assert not keys.ensure(repo, Passphrases("new", "old"), check=False)
-    assert not [*keys.closed(repo, Passphrases("new", "old")), *keys.still_open(repo, Passphrases("new", "", "old"))]
+    assert not [
+        *keys.check_accepted(repo, Passphrases("new", "old")),
+        *keys.check_retired(repo, Passphrases("new", "", "old")),
+    ]
 
 
 def test_missing_new_and_still_valid_old_passphrases_are_reported() -> None:
     assert [
-        problem.rpartition(": ")[2] for problem in keys.closed(repository(("old", "old")), Passphrases("old", "new"))
+        problem.rpartition(": ")[2]
+        for problem in keys.check_accepted(repository(("old", "old")), Passphrases("old", "new"))
     ] == ["a passphrase that should open it does not"] * 2
     assert [
         problem.rpartition(": ")[2]
-        for problem in keys.still_open(repository(("new", "old")), Passphrases("new", "", "old"))
+        for problem in keys.check_retired(repository(("new", "old")), Passphrases("new", "", "old"))
     ] == ["the old passphrase still opens it"] * 2
 
 
 @pytest.mark.parametrize(
     ("result", "text"),
     [
-        (Done(0, f"{TEXT}x", ""), f"{TEXT}x"),
-        (Done(95, "", "unable to flush"), None),
-        (Done(29, "", "cipher header invalid"), None),
-        (Done(55, "", "unable to open missing file"), None),
-        (Done(0, "\x00garbage", ""), None),
+        (CommandResult(0, f"{TEXT}x", ""), f"{TEXT}x"),
+        (CommandResult(95, "", "unable to flush"), None),
+        (CommandResult(29, "", "cipher header invalid"), None),
+        (CommandResult(55, "", "unable to open missing file"), None),
+        (CommandResult(0, "\x00garbage", ""), None),
     ],
 )
 def test_get_returns_the_content_or_none_if_it_cannot_be_decrypted(
-    monkeypatch: pytest.MonkeyPatch, result: Done, text: str | None
+    monkeypatch: pytest.MonkeyPatch, result: CommandResult, text: str | None
 ) -> None:
-    def run(argv: list[str], *, env: dict[str, str], **_: object) -> Done:
+    def run(argv: list[str], *, env: dict[str, str], **_: object) -> CommandResult:
         assert "sesame" not in " ".join(argv)
         assert env == {"PGBACKREST_REPO1_CIPHER_PASS": "sesame"}
         return result
@@ -153,12 +157,12 @@ def test_get_returns_the_content_or_none_if_it_cannot_be_decrypted(
 @pytest.mark.parametrize(
     ("result", "reason"),
     [
-        (Done(42, "", "ERROR: [042]: no host"), r"store a: backup/lab/backup\.info: ERROR: .042.: no host"),
-        (Done(0, f"{TEXT}\ufffd", ""), "holds what is no text"),
+        (CommandResult(42, "", "ERROR: [042]: no host"), r"store a: backup/lab/backup\.info: ERROR: .042.: no host"),
+        (CommandResult(0, f"{TEXT}\ufffd", ""), "holds what is no text"),
     ],
 )
 def test_get_raises_on_other_errors_and_on_non_text_content(
-    monkeypatch: pytest.MonkeyPatch, result: Done, reason: str
+    monkeypatch: pytest.MonkeyPatch, result: CommandResult, reason: str
 ) -> None:
     monkeypatch.setattr(keys, "run", lambda *_, **__: result)
     with pytest.raises(Failed, match=reason):
@@ -167,9 +171,9 @@ def test_get_raises_on_other_errors_and_on_non_text_content(
 
 def test_backup_lock_times_out_while_a_backup_is_running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(keys, "LOCK", tmp_path / "run.lock")
-    with keys.no_copy_is_made(0):
+    with keys.backup_lock(0):
         pass
     with (tmp_path / "run.lock").open("a") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        with pytest.raises(Failed, match="a copy is being made"), keys.no_copy_is_made(0):
+        with pytest.raises(Failed, match="a copy is being made"), keys.backup_lock(0):
             pass

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery
 
-PLACE = recovery.Place("/bin", "/data", "drill", "lab", archive=False)
+PLACE = recovery.Instance("/bin", "/data", "drill", "lab", archive=False)
 CONTROL = recovery.parse_controldata("max_connections setting:              150\nmax_worker_processes setting: 8\n")
 
 
@@ -32,7 +32,7 @@ def test_settings_isolate_the_server_and_cover_backup_and_current_limits() -> No
     ],
 )
 def test_outgrown_lists_settings_lower_than_the_wal_requires(running: dict[str, str], names: list[str]) -> None:
-    assert recovery.outgrown(CONTROL, running) == names
+    assert recovery.insufficient_settings(CONTROL, running) == names
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_outgrown_lists_settings_lower_than_the_wal_requires(running: dict[str, 
     ],
 )
 def test_judge_explains_why_recovery_ended(log: str, target: choice.Target, reason: str) -> None:
-    assert reason in recovery.judge(log, target)
+    assert reason in recovery.explain_failure(log, target)
 
 
 @pytest.mark.parametrize(
@@ -68,12 +68,12 @@ def test_judge_explains_why_recovery_ended(log: str, target: choice.Target, reas
 )
 def test_gap_in_the_wal_is_not_mistaken_for_the_end_of_the_wal(newest: str, timeline: int, expected: str) -> None:
     backup = choice.Backup("A", 1, "full", 1, 2, 3, 1, damaged=False, system="77")
-    reached = recovery.Reached("", "0/F000000", 1, "recovered")
+    reached = recovery.RecoveryPosition("", "0/F000000", 1, "recovered")
     repositories = [
         choice.Repository(1, "", {"77": "00000001000000000000000E"}),
         choice.Repository(2, "", {"77": newest} if newest else {}),
     ]
-    message = recovery.complete(reached, repositories, backup, timeline)
+    message = recovery.check_wal_complete(reached, repositories, backup, timeline)
     assert expected in message
     assert bool(message) is bool(expected)
 

@@ -16,13 +16,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore as rules
 
 BACKUP = choice.Backup("A", 1, "full", 90, 100, 1_000_000, 1, damaged=False, system="77")
-STOCK = choice.Stock((choice.Repository(1, "", {"77": "000000010000000000000005"}),), (BACKUP,))
+STOCK = choice.Catalog((choice.Repository(1, "", {"77": "000000010000000000000005"}),), (BACKUP,))
 NAMES = ("a1", "b1", "c1")
 FREE_BYTES = 10_000_000_000
 
 
-def member_status(name: str, data: str = "cluster", position: tuple[int, int] = (1, 5)) -> rules.Look:
-    return rules.Look(name, data, "77", position, free=FREE_BYTES)
+def member_status(name: str, data: str = "cluster", position: tuple[int, int] = (1, 5)) -> rules.MemberState:
+    return rules.MemberState(name, data, "77", position, free=FREE_BYTES)
 
 
 def in_progress(phase: str = rules.FETCH) -> rules.Operation:
@@ -47,9 +47,9 @@ ALL = tuple(member_status(name) for name in NAMES)
     ],
 )
 def test_member_with_the_newest_data_is_preserved_for_rollback(
-    statuses: tuple[rules.Look, ...], leader: str | None, placement: tuple[str, bool]
+    statuses: tuple[rules.MemberState, ...], leader: str | None, placement: tuple[str, bool]
 ) -> None:
-    assert rules.place(statuses, leader) == placement
+    assert rules.select_member(statuses, leader) == placement
 
 
 def test_new_restore_selects_a_backup_and_a_member() -> None:
@@ -61,7 +61,7 @@ def test_new_restore_selects_a_backup_and_a_member() -> None:
 @pytest.mark.parametrize("phase", rules.PHASES)
 def test_rerun_resumes_an_interrupted_restore_in_the_same_phase(phase: str) -> None:
     statuses = (ALL[0], replace(ALL[1], operation=in_progress(phase)), ALL[2])
-    assert rules.plan(statuses, NAMES, None, choice.Target("xid", "9"), choice.Stock()).phase == phase
+    assert rules.plan(statuses, NAMES, None, choice.Target("xid", "9"), choice.Catalog()).phase == phase
 
 
 @pytest.mark.parametrize(
@@ -85,7 +85,7 @@ def test_different_target_is_refused_while_a_restore_is_in_progress(phase: str, 
     ],
 )
 def test_unreachable_member_full_disk_or_two_restores_block_the_plan(
-    statuses: tuple[rules.Look, ...], reason: str
+    statuses: tuple[rules.MemberState, ...], reason: str
 ) -> None:
     with pytest.raises(Failed, match=reason):
         rules.plan(statuses, NAMES, "a1", choice.Target(), STOCK)
@@ -107,8 +107,8 @@ def test_mount_point_blocks_a_restore_only_if_old_data_must_be_kept() -> None:
         (replace(member_status("a1"), system="78"), True),
     ],
 )
-def test_partial_data_and_data_of_another_cluster_must_be_removed(status: rules.Look, must_remove: bool) -> None:
-    assert rules.foreign(status, "77") is must_remove
+def test_partial_data_and_data_of_another_cluster_must_be_removed(status: rules.MemberState, must_remove: bool) -> None:
+    assert rules.has_unusable_data(status, "77") is must_remove
 
 
 def test_operation_record_round_trips_and_invalid_record_is_rejected(tmp_path: Path) -> None:
@@ -125,4 +125,4 @@ def test_operation_record_round_trips_and_invalid_record_is_rejected(tmp_path: P
 
 def test_member_status_survives_a_json_round_trip() -> None:
     status = replace(member_status("a1"), operation=in_progress())
-    assert rules.look_from(json.loads(json.dumps(asdict(status)))) == status
+    assert rules.load_member_state(json.loads(json.dumps(asdict(status)))) == status

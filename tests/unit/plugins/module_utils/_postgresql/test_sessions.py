@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sessions import (
     Session,
+    describe,
     parse_activity,
     parse_clients,
-    told,
     wait,
 )
 
@@ -48,7 +48,7 @@ def test_reconnect_during_the_quiet_period_extends_the_wait() -> None:
 
 
 def test_session_summary_counts_connections_by_user_and_source() -> None:
-    assert told(parse_clients(CLIENTS)[:2] + parse_activity(ACTIVITY)[1:]) == (
+    assert describe(parse_clients(CLIENTS)[:2] + parse_activity(ACTIVITY)[1:]) == (
         "app_a 2 times from 10.77.3.101 (orders) at the pooler, "
         "replicator 1 times from 10.77.2.11 (data-b1) at the server"
     )

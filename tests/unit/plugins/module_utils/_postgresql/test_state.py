@@ -14,18 +14,18 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import scram
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
     EMPTY_SERVER,
-    FRESH,
     PRIVILEGES,
+    TEMPLATE0,
     ActualDatabase,
     ActualRole,
     Attributes,
+    Capabilities,
     Contents,
     Delegated,
     Desired,
     DesiredError,
-    Offer,
+    SchemaObject,
     Server,
-    Thing,
     parse,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import ident, literal
@@ -52,7 +52,8 @@ def _database(owner: str = "d", **values: Any) -> ActualDatabase:
 def _server(**values: Any) -> Server:
     """A server with role r, database d and schema s. Role d owns the database and the schema."""
     contents = Contents(
-        schemas={"public": FRESH.schemas["public"], "s": ("d", _acl(d="CREATE USAGE"))}, extensions=FRESH.extensions
+        schemas={"public": TEMPLATE0.schemas["public"], "s": ("d", _acl(d="CREATE USAGE"))},
+        extensions=TEMPLATE0.extensions,
     )
     server = Server(
         version=170004,
@@ -83,8 +84,8 @@ def _sql(server: Server, desired: Desired) -> list[str]:
     return [item.sql for item in plan(server, desired, verifier=lambda password: f"verifier of {password}")]
 
 
-def _table(name: str = "t", owner: str = "d", **acl: str) -> Thing:
-    return Thing("tables", "s", name, f"s.{name}", owner, _acl(**acl))
+def _table(name: str = "t", owner: str = "d", **acl: str) -> SchemaObject:
+    return SchemaObject("tables", "s", name, f"s.{name}", owner, _acl(**acl))
 
 
 def test_plan_creates_roles_database_and_grants_on_an_empty_server() -> None:
@@ -326,9 +327,9 @@ SELECT = {"schema": "s", "objects": "tables", "privileges": ["SELECT"]}
 ACCESS_GRANTS = ['GRANT CONNECT ON DATABASE "d" TO "r"', 'GRANT USAGE ON SCHEMA "s" TO "r"']
 
 
-def _server_with_access(*things: Thing, **contents: Any) -> Server:
+def _server_with_access(*things: SchemaObject, **contents: Any) -> Server:
     """A server on which r already has CONNECT on d and USAGE on s."""
-    schemas = {"public": FRESH.schemas["public"], "s": ("d", _acl(d="CREATE USAGE", r="USAGE"))}
+    schemas = {"public": TEMPLATE0.schemas["public"], "s": ("d", _acl(d="CREATE USAGE", r="USAGE"))}
     databases = {"d": _database(acl=_acl(d="CREATE CONNECT TEMPORARY", r="CONNECT"))}
     return _with({"schemas": schemas, "things": things, **contents}, databases=databases)
 
@@ -393,13 +394,14 @@ def _server_with_access(*things: Thing, **contents: Any) -> Server:
         # Overloaded functions share one name.
         (
             _server_with_access(
-                Thing("functions", "s", "f", "s.f(integer)", "d", {}), Thing("functions", "s", "f", "s.f()", "d", {})
+                SchemaObject("functions", "s", "f", "s.f(integer)", "d", {}),
+                SchemaObject("functions", "s", "f", "s.f()", "d", {}),
             ),
             [{"schema": "s", "objects": "functions", "privileges": ["EXECUTE"], "names": ["f"]}],
             ['GRANT EXECUTE ON ROUTINE s.f(), s.f(integer) TO "r"'],
         ),
         (
-            _server_with_access(Thing("sequences", "s", "q", "s.q", "d", {}), _table("t", r="SELECT")),
+            _server_with_access(SchemaObject("sequences", "s", "q", "s.q", "d", {}), _table("t", r="SELECT")),
             [{"schema": "s", "objects": "sequences", "privileges": ["ALL"]}, SELECT],
             ['GRANT SELECT, UPDATE, USAGE ON ALL SEQUENCES IN SCHEMA "s" TO "r"'],
         ),
@@ -733,9 +735,13 @@ TRIGRAMS = {"pg_trgm": frozenset(("1.5", "1.6"))}
 @pytest.mark.parametrize(
     ("offers", "declared", "problems"),
     [
-        ({"m1": Offer(TRIGRAMS), "m2": Offer(TRIGRAMS)}, {"locale": "de_DE.UTF-8", "extensions": ["pg_trgm"]}, []),
         (
-            {"m1": Offer(TRIGRAMS), "m2": Offer({}, frozenset(["de_DE.UTF-8"])), "m3": Offer({})},
+            {"m1": Capabilities(TRIGRAMS), "m2": Capabilities(TRIGRAMS)},
+            {"locale": "de_DE.UTF-8", "extensions": ["pg_trgm"]},
+            [],
+        ),
+        (
+            {"m1": Capabilities(TRIGRAMS), "m2": Capabilities({}, frozenset(["de_DE.UTF-8"])), "m3": Capabilities({})},
             {"locale": "de_DE.UTF-8", "extensions": ["pg_trgm"]},
             [
                 "databases.new.locale: de_DE.UTF-8 is unknown to PostgreSQL on m2; name locales-all in "
@@ -744,14 +750,14 @@ TRIGRAMS = {"pg_trgm": frozenset(("1.5", "1.6"))}
             ],
         ),
         (
-            {"m1": Offer(TRIGRAMS), "m2": Offer({"pg_trgm": frozenset(["1.5"])})},
+            {"m1": Capabilities(TRIGRAMS), "m2": Capabilities({"pg_trgm": frozenset(["1.5"])})},
             {"extensions": {"pg_trgm": {"version": "1.6"}}},
             ["databases.new.extensions.pg_trgm.version: 1.6 is not available on m2; there are 1.5"],
         ),
     ],
 )
 def test_new_database_needs_its_locale_and_extensions_on_every_member(
-    offers: dict[str, Offer], declared: dict[str, Any], problems: list[str]
+    offers: dict[str, Capabilities], declared: dict[str, Any], problems: list[str]
 ) -> None:
     server, desired = _server(offers=offers), parse({"new": declared}, {}, [])
     if not problems:

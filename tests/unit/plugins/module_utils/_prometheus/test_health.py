@@ -43,6 +43,6 @@ def test_rule_evaluation_errors_are_reported() -> None:
 
 
 def test_missing_watchdog_alert_is_reported() -> None:
-    assert prometheus.arrived("https://a", [{"labels": {"alertname": "Watchdog"}}]) == []
-    [problem] = prometheus.arrived("https://a", [{"labels": {"alertname": "HostDown"}}])
+    assert prometheus.check_watchdog("https://a", [{"labels": {"alertname": "Watchdog"}}]) == []
+    [problem] = prometheus.check_watchdog("https://a", [{"labels": {"alertname": "HostDown"}}])
     assert problem.startswith("https://a does not have the alert Watchdog")

@@ -22,13 +22,13 @@ def silence(state: str = "active", *, regex: bool = False, **labels: str) -> dic
 
 @pytest.mark.parametrize(("text", "span"), [("30m", {"minutes": 30}), ("2h", {"hours": 2}), ("1d", {"days": 1})])
 def test_duration_sets_the_end_of_a_silence(text: str, span: dict[str, int]) -> None:
-    assert silences.end(text, NOW) == NOW + timedelta(**span)
+    assert silences.expiry_time(text, NOW) == NOW + timedelta(**span)
 
 
 @pytest.mark.parametrize("text", ["", "2", "h", "0h", "2 h", "2hours", "-1h"])
 def test_invalid_duration_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="write a number and one of m, h, d"):
-        silences.end(text, NOW)
+        silences.expiry_time(text, NOW)
 
 
 @pytest.mark.parametrize(
@@ -43,14 +43,14 @@ def test_invalid_duration_is_rejected(text: str) -> None:
     ],
 )
 def test_only_unexpired_silences_with_identical_matchers_match(existing: dict[str, Any], matches: bool) -> None:
-    assert bool(silences.same([existing], {"host": ["a"]})) == matches
+    assert bool(silences.find_matching([existing], {"host": ["a"]})) == matches
 
 
 @pytest.mark.parametrize("hosts", [["a"], ["a-1", "b.2"]])
 def test_new_silence_matches_its_labels_and_records_author_and_comment(hosts: list[str]) -> None:
-    new = silences.new({"host": hosts}, NOW + timedelta(hours=2), "alice", "new disks")
-    assert silences.same([{**new, "status": {"state": "active"}}], {"host": hosts})
-    assert not silences.same([{**new, "status": {"state": "active"}}], {"host": [*hosts, "c"]})
+    new = silences.build_silence({"host": hosts}, NOW + timedelta(hours=2), "alice", "new disks")
+    assert silences.find_matching([{**new, "status": {"state": "active"}}], {"host": hosts})
+    assert not silences.find_matching([{**new, "status": {"state": "active"}}], {"host": [*hosts, "c"]})
     assert (new["createdBy"], new["comment"]) == ("alice", "new disks")
 
 
@@ -60,5 +60,5 @@ def test_several_label_values_become_an_escaped_regex_matcher() -> None:
 
 
 def test_silence_lasts_until_its_end_time_and_no_longer() -> None:
-    assert silences.lasts(silence(host="a"), NOW + timedelta(hours=2))
-    assert not silences.lasts(silence(host="a"), NOW + timedelta(hours=2, seconds=1))
+    assert silences.lasts_until(silence(host="a"), NOW + timedelta(hours=2))
+    assert not silences.lasts_until(silence(host="a"), NOW + timedelta(hours=2, seconds=1))

@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Passing
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import health, member
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, views
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, get_views
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.guard import COORDINATOR, State
 from tests.unit.plugins.conftest import Serve
 
@@ -66,19 +66,19 @@ HOST_WITH_DATA = member.Host("rabbit@c.x", has_data=True)
 @pytest.mark.parametrize(
     ("host", "others", "expected"),
     [
-        (EMPTY_HOST, {}, member.Standing(member.UNFORMED)),
-        (HOST_WITH_DATA, {}, member.Standing(member.MEMBER)),
-        (member.Host("rabbit@c.x", has_data=True, unfinished=True), {}, member.Standing(member.FOUNDING)),
-        (HOST_WITH_DATA, {"a": ALL_RUNNING}, member.Standing(member.MEMBER)),
-        (EMPTY_HOST, {"a": View({"rabbit@a.x": True})}, member.Standing(member.JOINABLE)),
-        (EMPTY_HOST, {"a": ALL_RUNNING}, member.Standing(member.JOINABLE, forgotten=True)),
-        (HOST_WITH_DATA, {"a": View({"rabbit@a.x": True})}, member.Standing(member.JOINABLE, aside=True)),
+        (EMPTY_HOST, {}, member.Membership(member.UNFORMED)),
+        (HOST_WITH_DATA, {}, member.Membership(member.MEMBER)),
+        (member.Host("rabbit@c.x", has_data=True, unfinished=True), {}, member.Membership(member.BOOTSTRAPPING)),
+        (HOST_WITH_DATA, {"a": ALL_RUNNING}, member.Membership(member.MEMBER)),
+        (EMPTY_HOST, {"a": View({"rabbit@a.x": True})}, member.Membership(member.JOINABLE)),
+        (EMPTY_HOST, {"a": ALL_RUNNING}, member.Membership(member.JOINABLE, forgotten=True)),
+        (HOST_WITH_DATA, {"a": View({"rabbit@a.x": True})}, member.Membership(member.JOINABLE, aside=True)),
     ],
 )
 def test_membership_state_follows_from_local_data_and_peer_views(
-    host: member.Host, others: dict[str, Any], expected: member.Standing
+    host: member.Host, others: dict[str, Any], expected: member.Membership
 ) -> None:
-    assert member.standing(host, "c", {"a": "down", "b": "down", "c": "down", **others}) == expected
+    assert member.determine_membership(host, "c", {"a": "down", "b": "down", "c": "down", **others}) == expected
 
 
 @pytest.mark.parametrize(
@@ -97,7 +97,7 @@ def test_conflicting_membership_fails_for_an_operator_to_resolve(
     host: member.Host, others: dict[str, Any], reason: str
 ) -> None:
     with pytest.raises(Failed, match=reason):
-        member.standing(host, "c", others)
+        member.determine_membership(host, "c", others)
 
 
 @pytest.mark.parametrize(
@@ -123,43 +123,43 @@ def test_empty_unjoined_members_of_an_interrupted_run_are_detected(clusters: str
         name: "down" if nodes == "-" else View(dict.fromkeys(nodes, True))
         for name, nodes in zip("abc", clusters.split(), strict=True)
     }
-    assert member.beginners(FakeClient(), views) == set(expected.split())
+    assert member.unjoined_members(FakeClient(), views) == set(expected.split())
 
 
 def test_data_directory_reveals_own_data_and_other_node_names(tmp_path: Path) -> None:
     for name in ("rabbit@c.x/quorum", "rabbit@old.x/quorum", "rabbit@c.x-plugins-expand/a", "rabbit@c.x.aside-1/a"):
         (tmp_path / name).mkdir(parents=True)
     (tmp_path / "rabbit@empty.x").mkdir()
-    found = member.read(tmp_path, "rabbit@c.x", runs=False, mark=tmp_path / "none")
+    found = member.read_host(tmp_path, "rabbit@c.x", runs=False, mark=tmp_path / "none")
     assert found == member.Host("rabbit@c.x", has_data=True, others=("rabbit@old.x",))
 
 
 def test_health_check_reports_member_and_replication_problems() -> None:
     views: dict[str, View | str] = {"a": View({**WITHOUT_C.nodes, "rabbit@d.x": True}), "b": ALL_RUNNING}
-    assert health.judge(NODES, {**views, "c": "refused"}) == [
+    assert health.check_membership(NODES, {**views, "c": "refused"}) == [
         "c gives no answer: refused",
         "rabbit@d.x is a member, and nobody declared it; one that is gone for good is taken out by `holdfast remove`",
     ]
     queue = {"vhost": "v", "name": "q", "type": "quorum", "members": ["a", "b", "c"], "online": ["a", "b", "c"]}
-    assert health.replication([queue], 3) == []
+    assert health.check_replication([queue], 3) == []
     under_replicated = {**queue, "members": ["a"]}
-    assert health.replication([under_replicated], 3) == ["quorum queue v/q has 1 of 3 replicas"]
-    assert health.replication([under_replicated] * 7, 3)[5:] == ["2 more queues are degraded"]
+    assert health.check_replication([under_replicated], 3) == ["quorum queue v/q has 1 of 3 replicas"]
+    assert health.check_replication([under_replicated] * 7, 3)[5:] == ["2 more queues are degraded"]
     stuck = {**queue, "type": "stream", "online": ["a"]}
-    assert health.replication([stuck], 3)[0] == "stream queue v/q is not replicated to b, c"
+    assert health.check_replication([stuck], 3)[0] == "stream queue v/q is not replicated to b, c"
 
 
 def test_the_guard_waits_for_the_stream_coordinator_after_a_join() -> None:
     (reason,) = state(needed={"a": COORDINATOR}).reasons("a")
-    assert isinstance(reason, Passing)
+    assert isinstance(reason, TransientReason)
     (reason,) = state(needed={"a": f"{COORDINATOR}, queue 'q' in vhost 'v'"}).reasons("a")
-    assert not isinstance(reason, Passing)
+    assert not isinstance(reason, TransientReason)
 
 
 def test_alarm_message_does_not_name_the_queried_member(serve: Serve, certificate: Path) -> None:
     alarm = (503, b'{"alarms": [{"resource": "disk space", "node": "rabbit@b.x"}]}')
     client = Client({"a": serve({"/api/health/checks/alarms": alarm}).url}, str(certificate), "holdfast", "x")
-    assert client.objection("a", "alarms") == "alarms are up: disk space of rabbit@b.x"
+    assert client.health_check("a", "alarms") == "alarms are up: disk space of rabbit@b.x"
 
 
 def test_versions_are_queried_by_the_health_check_and_not_for_views(serve: Serve, certificate: Path) -> None:
@@ -169,7 +169,7 @@ def test_versions_are_queried_by_the_health_check_and_not_for_views(serve: Serve
         for name, version in {"a": b"4.0.5", "b": b"4.1.0"}.items()
     }
     client = Client({name: server.url for name, server in servers.items()}, str(certificate), "holdfast", "x")
-    assert views(client) == dict.fromkeys(servers, View({"rabbit@a.x": True}, []))
+    assert get_views(client) == dict.fromkeys(servers, View({"rabbit@a.x": True}, []))
     assert [len(server.asked) for server in servers.values()] == [1, 1]
-    assert health.versions(client, ["a", "b"]) == ["the members have different versions: 4.0.5, 4.1.0"]
-    assert health.versions(client, ["b"]) == []
+    assert health.check_versions(client, ["a", "b"]) == ["the members have different versions: 4.0.5, 4.1.0"]
+    assert health.check_versions(client, ["b"]) == []

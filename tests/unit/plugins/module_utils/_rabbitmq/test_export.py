@@ -31,7 +31,7 @@ def test_an_export_is_read_without_reserved_and_transient_objects() -> None:
         "queues": [{"vhost": "/", "name": "q", "type": "stream"}, {"vhost": "/", "name": "t", "durable": False}],
         "bindings": [{"vhost": "/", "source": "amq.topic", "destination_type": "queue", "destination": "t"}],
     }
-    objects, passwords = export.declared(files(content, content))
+    objects, passwords = export.parse_exports(files(content, content))
     assert list(map(model.describe, objects)) == ["queue //q", "user plain", "user shop", "vhost /"]
     assert objects["users", "shop"] == {"tags": ["a", "b"], "limits": {}}
     assert objects["queues", "/", "q"]["arguments"] == {"x-queue-type": "stream"}
@@ -39,7 +39,7 @@ def test_an_export_is_read_without_reserved_and_transient_objects() -> None:
 
 
 def test_single_vhost_export_is_read_if_it_names_the_vhost() -> None:
-    objects, _ = export.declared(files({"original_vhost_name": "shop", "queues": [{"name": "q"}]}))
+    objects, _ = export.parse_exports(files({"original_vhost_name": "shop", "queues": [{"name": "q"}]}))
     assert list(objects) == [("queues", "shop", "q"), ("vhosts", "shop")]
 
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import held, limits, replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.held import Usage
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import limits, queue_usage, replicas
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.queue_usage import Usage
 
 
 @pytest.mark.parametrize(
@@ -44,11 +44,11 @@ def test_only_a_raised_limit_above_the_free_space_is_refused(declared: str, conf
     ],
 )
 def test_only_queues_that_are_known_to_be_unused_may_be_deleted(usages: list[Usage | None], reason: str) -> None:
-    assert held.at_risk(usages) == reason
+    assert queue_usage.at_risk(usages) == reason
 
 
 def test_under_replicated_stream_is_selected_for_a_new_replica() -> None:
     members = {"short": "ab", "here": "ac", "full": "abd"}
     queues = [{"vhost": "v", "name": name, "type": "stream", "members": list(on)} for name, on in members.items()]
     queues.append({"vhost": "v", "name": "quorum", "type": "quorum", "members": ["a"]})
-    assert replicas.short_streams(queues, "c", 5) == [("v", "short")]
+    assert replicas.under_replicated_streams(queues, "c", 5) == [("v", "short")]

@@ -34,7 +34,7 @@ USERS = [
 
 
 def wanted(vhosts: dict[str, Any] = VHOSTS, users: list[dict[str, Any]] = USERS) -> model.Objects:
-    return {**model.vhosts(vhosts), **model.users(users)}
+    return {**model.parse_vhosts(vhosts), **model.parse_users(users)}
 
 
 def applied(objects: model.Objects, plan: rules.Plan, before: dict[str, Any]) -> dict[str, Any]:
@@ -60,16 +60,16 @@ def passwords(users: list[dict[str, Any]] = USERS) -> dict[str, str | None]:
 def test_plan_is_empty_after_it_was_applied() -> None:
     plan = rules.plan(wanted(), passwords(), converged())
     assert (plan.writes, plan.goes, plan.obstacles, plan.words) == ({}, [], [], [])
-    assert plan.ledger == rules.declared(converged())
+    assert plan.ledger == rules.read_ledger(converged())
 
 
 def test_password_hash_has_the_documented_format_and_is_reused() -> None:
     live_user = next(user for user in converged()["users"] if user["name"] == "shop")
     raw = base64.b64decode(live_user["password_hash"])
     assert raw[4:] == hashlib.sha256(raw[:4] + b"one").digest()
-    assert rules.kept("one", live_user) == live_user["password_hash"]
-    assert rules.kept("two", live_user) != live_user["password_hash"]
-    assert rules.kept(None, live_user) == ""
+    assert rules.reuse_or_create_hash("one", live_user) == live_user["password_hash"]
+    assert rules.reuse_or_create_hash("two", live_user) != live_user["password_hash"]
+    assert rules.reuse_or_create_hash(None, live_user) == ""
 
 
 def test_changed_password_is_written_but_not_reported() -> None:
@@ -118,7 +118,7 @@ def test_vhost_deletion_covers_its_contents_in_one_step() -> None:
 
 def test_a_newer_ledger_is_refused() -> None:
     with pytest.raises(Failed, match="a newer Holdfast wrote it"):
-        rules.declared({"global_parameters": [{"name": rules.LEDGER, "value": {"format": 2}}]})
+        rules.read_ledger({"global_parameters": [{"name": rules.LEDGER, "value": {"format": 2}}]})
 
 
 @pytest.mark.parametrize(
@@ -144,7 +144,7 @@ def test_a_newer_ledger_is_refused() -> None:
 )
 def test_invalid_vhost_declaration_error_names_the_path(vhosts: dict[str, Any], reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        model.vhosts(vhosts)
+        model.parse_vhosts(vhosts)
 
 
 def test_booleans_lists_and_numbers_may_be_given_as_strings() -> None:
@@ -164,7 +164,7 @@ def test_vhost_deletion_has_a_long_timeout_and_follows_its_shovels() -> None:
         def ask(self, _member: str, path: str, *, method: str, seconds: float, **_: Any) -> None:
             timeouts[f"{method} {path}"] = seconds
 
-    rules.carry_out(FakeClient(), "a", rules.plan(wanted({}, USERS), passwords(), converged()))
+    rules.apply_plan(FakeClient(), "a", rules.plan(wanted({}, USERS), passwords(), converged()))
     assert timeouts["DELETE /vhosts/shop"] >= 1800
     assert list(timeouts)[:2] == ["DELETE /parameters/shovel/shop/move", "DELETE /vhosts/shop"]
 
@@ -181,11 +181,11 @@ METADATA = {"description": "d", "tags": ["t"], "default_queue_type": "stream"}
     ],
 )
 def test_every_export_format_of_a_virtual_host_is_read(exported: dict[str, Any]) -> None:
-    assert not rules.plan(model.vhosts({"a": METADATA}), {}, {"vhosts": [{"name": "a", **exported}]}).writes
+    assert not rules.plan(model.parse_vhosts({"a": METADATA}), {}, {"vhosts": [{"name": "a", **exported}]}).writes
 
 
 def test_a_changed_field_is_named_and_sent_as_metadata() -> None:
-    plan = rules.plan(model.vhosts({"a": {}}), {}, {"vhosts": [{"name": "a", "default_queue_type": "classic"}]})
+    plan = rules.plan(model.parse_vhosts({"a": {}}), {}, {"vhosts": [{"name": "a", "default_queue_type": "classic"}]})
     assert plan.words == ['vhost a: set default_queue_type from "classic" to "quorum"']
     assert plan.writes["vhosts"][0]["metadata"]["default_queue_type"] == "quorum"
 

@@ -37,8 +37,8 @@ def test_an_unsupported_upgrade_is_refused(installed: str, candidate: str, reaso
 
 def test_khepri_is_optional_until_a_version_requires_it() -> None:
     flags = [{"name": name, "stability": "stable", "state": "disabled"} for name in ("khepri_db", "rabbitmq_4.2.0")]
-    assert health.off(flags) == ["rabbitmq_4.2.0"]
-    assert health.off(flags, khepri=True) == ["khepri_db", "rabbitmq_4.2.0"]
+    assert health.disabled_flags(flags) == ["rabbitmq_4.2.0"]
+    assert health.disabled_flags(flags, khepri=True) == ["khepri_db", "rabbitmq_4.2.0"]
     assert not versions.needs_khepri("4.2.9-1")
     assert "rabbitmq_khepri: true" in versions.needs_khepri("4.3.0-1")
 

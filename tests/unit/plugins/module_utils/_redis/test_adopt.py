@@ -17,7 +17,7 @@ FACTS = {"role": "master", "cluster_enabled": "0", "used_memory": str(300 * 2**2
 
 @pytest.mark.parametrize(("text", "size"), [("0", 0), ("100", 100), ("512mb", 512 * 2**20), ("1G", 10**9), ("", 0)])
 def test_sizes_are_read_as_redis_reads_them(text: str, size: int) -> None:
-    assert adopt.size(text) == size
+    assert adopt.parse_size(text) == size
 
 
 @pytest.mark.parametrize(
@@ -31,19 +31,19 @@ def test_sizes_are_read_as_redis_reads_them(text: str, size: int) -> None:
     ],
 )
 def test_adoption_is_refused_when_the_data_would_be_incomplete(facts: dict[str, str], memory: int, reason: str) -> None:
-    reasons = adopt.reasons({**FACTS, **facts}, memory)
+    reasons = adopt.adoption_problems({**FACTS, **facts}, memory)
     assert len(reasons) == bool(reason)
     assert reason in "".join(reasons)
 
 
 def test_snapshot_is_stale_when_missing_or_older_than_the_aof(tmp_path: Path) -> None:
-    server = adopt.Server.of({"dir": str(tmp_path), "requirepass": "secret"})
+    server = adopt.Server.from_settings({"dir": str(tmp_path), "requirepass": "secret"})
     assert "secret" not in repr(server)
-    assert adopt.stale(server)
+    assert adopt.is_snapshot_stale(server)
     server.snapshot.touch()
-    assert not adopt.stale(server)
+    assert not adopt.is_snapshot_stale(server)
     (tmp_path / "appendonlydir").mkdir()
     appended = tmp_path / "appendonlydir/appendonly.aof.1.incr.aof"
     appended.touch()
     os.utime(server.snapshot, (1, 1))
-    assert adopt.stale(server)
+    assert adopt.is_snapshot_stale(server)

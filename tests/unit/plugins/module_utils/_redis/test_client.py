@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import client as redis
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import state, users
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error, Server
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Watch
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Monitor
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.users import DEFAULT, User
 
 APP = User("app", ("one", "two"), ("+@all", "-@dangerous"), ("app:*",), ("app:*",))
@@ -70,12 +70,12 @@ def test_users_exist_only_where_they_have_server_or_sentinel_rights() -> None:
         {"name": "replica", "passwords": ["x"], "commands": ["+psync"], "keys": [], "channels": [], "discovery": []},
         {"name": "app", "passwords": ["x"], "commands": [], "keys": [], "channels": [], "discovery": ["+role"]},
     ]
-    assert [user.name for user in users.of(declared)] == [DEFAULT, "replica"]
-    assert users.of(declared, sentinel=True) == [User(DEFAULT), User("app", ("x",), ("+role",), (), ("*",))]
+    assert [user.name for user in users.from_params(declared)] == [DEFAULT, "replica"]
+    assert users.from_params(declared, sentinel=True) == [User(DEFAULT), User("app", ("x",), ("+role",), (), ("*",))]
 
 
 def test_acl_file_holds_hashes_instead_of_passwords() -> None:
-    text = users.file([User(DEFAULT), User("a", ("secret",), ("+ping",), ("%R~x", "y"))])
+    text = users.render_acl_file([User(DEFAULT), User("a", ("secret",), ("+ping",), ("%R~x", "y"))])
     assert text == f"user default reset off\nuser a reset on #{digest('secret')} %R~x ~y +ping\n"
 
 
@@ -106,15 +106,15 @@ def test_acl_file_holds_hashes_instead_of_passwords() -> None:
 def test_settings_are_compared_after_normalization(
     wanted: dict[str, Any], live: dict[str, str], messages: list[str]
 ) -> None:
-    assert list(state.settings(wanted, live).words) == messages
+    assert list(state.plan_settings(wanted, live).words) == messages
 
 
 def test_unknown_setting_is_named_in_the_error() -> None:
     with pytest.raises(Failed, match="redis_settings: this Redis has no setting maxmemori"):
-        state.settings({"maxmemori": 1}, {"maxmemory": "0"})
+        state.plan_settings({"maxmemori": 1}, {"maxmemory": "0"})
 
 
-WATCH = Watch("lab", "a", 2, 5000, 30000, "sentinel", "secret")
+WATCH = Monitor("lab", "a", 2, 5000, 30000, "sentinel", "secret")
 FILE = {"auth-user": "sentinel", "auth-pass": "secret", "sentinel-user": "sentinel", "sentinel-pass": "secret"}
 SENTINEL_SETTINGS = {
     "quorum": "2",
@@ -138,16 +138,16 @@ SENTINEL_SETTINGS = {
     ],
 )
 def test_only_drifted_sentinel_settings_are_sent(reported: Any, file: Any, commands: Any) -> None:
-    plan = state.watching(WATCH, reported, file, "10.0.0.1:6379")
+    plan = state.plan_monitoring(WATCH, reported, file, "10.0.0.1:6379")
     assert list(plan.commands) == commands
     assert "secret" not in str(plan)
 
 
 def test_new_sentinel_starts_monitoring_and_requires_a_primary() -> None:
-    plan = state.watching(WATCH, None, {}, "10.0.0.1:6379")
+    plan = state.plan_monitoring(WATCH, None, {}, "10.0.0.1:6379")
     assert plan.commands[0] == ("SENTINEL", "MONITOR", "lab", "10.0.0.1", 6379, 2)
     with pytest.raises(Failed, match="no primary it could watch"):
-        state.watching(WATCH, None, {}, "")
+        state.plan_monitoring(WATCH, None, {}, "")
 
 
 def test_resp_replies_are_parsed_and_a_closed_connection_fails() -> None:
@@ -164,9 +164,9 @@ def test_resp_replies_are_parsed_and_a_closed_connection_fails() -> None:
 
 @pytest.mark.parametrize(("text", "parts"), [("10.0.0.1:6379", ("10.0.0.1", 6379)), ("[::1]:1", ("::1", 1))])
 def test_address_is_split_into_host_and_port(text: str, parts: tuple[str, int]) -> None:
-    assert redis.split(text) == parts
+    assert redis.split_address(text) == parts
 
 
 def test_address_without_a_port_is_rejected() -> None:
     with pytest.raises(Failed, match="'db1' is no address"):
-        redis.split("db1")
+        redis.split_address("db1")

@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, health
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as seed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Member, Reading, Sentinel
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView, Member, Sentinel
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.guard import State
 
 HOSTS = {"a": "10.0.0.1:6379", "b": "10.0.0.2:6379", "c": "10.0.0.3:6379"}
@@ -45,9 +45,11 @@ def sentinel(name: str, **changes: Any) -> Sentinel:
     return replace(healthy, **changes)
 
 
-def reading(members: Mapping[str, Member] | None = None, sentinels: Mapping[str, Sentinel] | None = None) -> Reading:
+def reading(
+    members: Mapping[str, Member] | None = None, sentinels: Mapping[str, Sentinel] | None = None
+) -> ClusterView:
     """Return a reading of a healthy cluster, with some members and Sentinels overridden."""
-    return Reading(
+    return ClusterView(
         {name: member(name) for name in HOSTS} | dict(members or {}),
         {name: sentinel(name) for name in HOSTS} | dict(sentinels or {}),
     )
@@ -83,14 +85,14 @@ SECOND_PRIMARY = {"b": member("b", role="master", primary="")}
         ),
     ],
 )
-def test_primary_is_named_by_sentinels_and_confirmed_by_the_member(observed: Reading, leader: str) -> None:
-    assert observed.named(cluster.primary(observed)) == leader
+def test_primary_is_named_by_sentinels_and_confirmed_by_the_member(observed: ClusterView, leader: str) -> None:
+    assert observed.name_of(cluster.live_primary(observed)) == leader
 
 
 def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
     second_primary = {"b": member("b", role="master", primary="", attached=(HOSTS["c"],))}
     with pytest.raises(Failed, match="several members lead, and no Sentinel says which is right: a, b"):
-        cluster.primary(reading(second_primary, sentinels_down("a", "b", "c")))
+        cluster.live_primary(reading(second_primary, sentinels_down("a", "b", "c")))
 
 
 @pytest.mark.parametrize(
@@ -163,15 +165,15 @@ def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
         ),
     ],
 )
-def test_guard_lists_reasons_against_stopping_a_member(observed: Reading, name: str, reasons: list[str]) -> None:
+def test_guard_lists_reasons_against_stopping_a_member(observed: ClusterView, name: str, reasons: list[str]) -> None:
     assert State(observed).reasons(name) == reasons
 
 
 def test_successor_is_the_replica_that_sentinel_would_promote() -> None:
     assert State(HEALTHY).successor("a") == "b"
     assert State(reading({"b": member("b", linked=False)})).successor("a") == "c"
-    assert State(HEALTHY).leads("a")
-    assert not State(HEALTHY).leads("b")
+    assert State(HEALTHY).is_leader("a")
+    assert not State(HEALTHY).is_leader("b")
 
 
 def test_replica_priority_decides_which_replica_may_be_promoted() -> None:
@@ -196,12 +198,12 @@ def test_replica_priority_decides_which_replica_may_be_promoted() -> None:
         pytest.param(reading(down("c")), [f"c is down: {SILENT}"], id="a replica that only the Sentinels may reach"),
     ],
 )  # fmt: skip
-def test_switchover_waits_for_all_eligible_replicas_to_catch_up(observed: Reading, reasons: list[str]) -> None:
-    assert State(observed).trailing("a") == reasons
+def test_switchover_waits_for_all_eligible_replicas_to_catch_up(observed: ClusterView, reasons: list[str]) -> None:
+    assert State(observed).lagging_replicas("a") == reasons
 
 
 def test_only_member_of_a_cluster_may_stop() -> None:
-    alone = Reading({"a": member("a", attached=())}, {"a": sentinel("a", others=0)})
+    alone = ClusterView({"a": member("a", attached=())}, {"a": sentinel("a", others=0)})
     assert State(alone).reasons("a") == []
 
 
@@ -215,24 +217,24 @@ def test_only_member_of_a_cluster_may_stop() -> None:
     ],
 )
 def test_membership_state_follows_from_local_data_and_the_cluster(
-    observed: Reading, has_data: bool, standing: str
+    observed: ClusterView, has_data: bool, standing: str
 ) -> None:
-    assert seed.standing(observed, "c", has_data=has_data) == standing
+    assert seed.membership_status(observed, "c", has_data=has_data) == standing
 
 
 def test_empty_host_cannot_join_without_a_primary() -> None:
     with pytest.raises(Failed, match=r"c is empty, b answers, and there is no primary to follow.*say: a"):
-        seed.standing(reading(down("a") | down("c")), "c", has_data=False)
+        seed.membership_status(reading(down("a") | down("c")), "c", has_data=False)
 
 
-WATCH = seed.Watch("lab", "c", 2, 5000, 30000, "sentinel", "secret")
+WATCH = seed.Monitor("lab", "c", 2, 5000, 30000, "sentinel", "secret")
 DIRECTORIES = {"server": Path("/s"), "sentinel": Path("/w")}
 ACL_FILES = {"server": "user x\n", "sentinel": "user y\n"}
 
 
-def seeds(membership: str, observed: Reading, primary: str = "", **states: str) -> dict[Path, str]:
+def seeds(membership: str, observed: ClusterView, primary: str = "", **states: str) -> dict[Path, str]:
     known = {"server": "down", "sentinel": "down"} | states
-    return seed.seeds(
+    return seed.initial_files(
         membership, observed, own=HOSTS["c"], watch=WATCH, **DIRECTORIES, texts=ACL_FILES, states=known, primary=primary
     )
 
@@ -269,7 +271,7 @@ def test_stopped_sentinel_is_repointed_only_on_reinitialization(
         "sentinel": tmp_path,
         "texts": ACL_FILES,
     }
-    result = seed.seeds(
+    result = seed.initial_files(
         membership, HEALTHY, **arguments, states={"server": "down", "sentinel": state}, primary=HOSTS["a"]
     )
     assert ("sentinel monitor lab 10.0.0.1 6379 2\n" in result.get(file, "")) is repointed
@@ -289,8 +291,10 @@ def test_initial_files_of_a_sharded_member_depend_on_its_state(
 ) -> None:
     if has_data:
         (tmp_path / "server.conf").touch()
-    membership = seed.shard_standing(has_data=has_data, answered=answered)
-    result = seed.shard_seeds(membership, tmp_path, own=HOSTS["a"], text="user x\n", state="down", primary=primary)
+    membership = seed.shard_membership_status(has_data=has_data, answered=answered)
+    result = seed.initial_shard_files(
+        membership, tmp_path, own=HOSTS["a"], text="user x\n", state="down", primary=primary
+    )
     assert membership == standing
     assert sorted(path.name for path in result) == written
 
@@ -301,11 +305,11 @@ def test_config_files_of_a_running_member_are_not_overwritten(tmp_path: Path) ->
     directories = {"server": tmp_path, "sentinel": tmp_path}
     arguments: dict[str, Any] = {"own": HOSTS["c"], "watch": WATCH, **directories, "texts": ACL_FILES}
     running = {"server": "yes", "sentinel": "yes"}
-    assert seed.seeds(seed.MEMBER, HEALTHY, **arguments, states=running) == {}
-    assert seed.seeds(seed.MEMBER, ALL_DOWN, **arguments, states=running) == {}
-    stale = seed.seeds(seed.MEMBER, HEALTHY, **arguments, states=running | {"server": "no"})
+    assert seed.initial_files(seed.MEMBER, HEALTHY, **arguments, states=running) == {}
+    assert seed.initial_files(seed.MEMBER, ALL_DOWN, **arguments, states=running) == {}
+    stale = seed.initial_files(seed.MEMBER, HEALTHY, **arguments, states=running | {"server": "no"})
     assert stale == {tmp_path / "users.acl": "user x\n"}
-    stopped = seed.seeds(seed.MEMBER, HEALTHY, **arguments, states=running | {"server": "down"})
+    stopped = seed.initial_files(seed.MEMBER, HEALTHY, **arguments, states=running | {"server": "down"})
     assert stopped[tmp_path / "server.conf"].endswith("replicaof 10.0.0.1 6379\n")
     assert sorted(path.name for path in stopped) == ["server.conf", "users.acl"]
 
@@ -319,7 +323,7 @@ def test_sentinel_id_is_stable_and_differs_between_members() -> None:
 def test_sentinel_credentials_are_read_from_its_config_file() -> None:
     text = 'sentinel auth-user lab sentinel\nsentinel auth-pass lab "old"\nsentinel sentinel-pass old\nport 0\n'
     text += "sentinel auth-pass other foreign\n"
-    assert seed.kept(text, WATCH) == {
+    assert seed.read_sentinel_credentials(text, WATCH) == {
         "auth-user": "sentinel",
         "auth-pass": "old",
         "sentinel-user": "",
@@ -357,8 +361,8 @@ def test_sentinel_credentials_are_read_from_its_config_file() -> None:
         ),
     ],
 )
-def test_health_check_reports_member_and_sentinel_problems(observed: Reading, problems: list[str]) -> None:
-    assert health.judge(observed) == problems
+def test_health_check_reports_member_and_sentinel_problems(observed: ClusterView, problems: list[str]) -> None:
+    assert health.find_problems(observed) == problems
 
 
 def test_info_output_is_parsed_into_a_member() -> None:
@@ -369,8 +373,8 @@ def test_info_output_is_parsed_into_a_member() -> None:
         "slave0": "ip=10.0.0.2,port=6379,state=online,offset=77,lag=0",
         "slave1": "ip=10.0.0.3,port=6379,state=wait_bgsave,offset=0,lag=0",
     }
-    result = cluster.member("a", HOSTS["a"], facts)
+    result = cluster.parse_member("a", HOSTS["a"], facts)
     assert (result.role, result.offset, result.attached, result.primary) == ("master", 77, (HOSTS["b"],), "")
     replica_info = {"role": "slave", "master_host": "fd00::1", "master_port": "6379", "slave_repl_offset": "7"}
-    replica = cluster.member("b", HOSTS["b"], replica_info | {"slave_priority": "0"})
+    replica = cluster.parse_member("b", HOSTS["b"], replica_info | {"slave_priority": "0"})
     assert (replica.primary, replica.priority) == ("[fd00::1]:6379", 0)

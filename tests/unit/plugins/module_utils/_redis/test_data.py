@@ -25,9 +25,9 @@ def moved_aside(name: str) -> str:
 def test_last_value_of_a_setting_wins_across_included_files(tmp_path: Path) -> None:
     (tmp_path / "running").write_text('appendonly yes\nsave ""\nsave 60 1\nmaxmemory 1gb\n')
     (tmp_path / "own").write_text(f"# ours\nMaxMemory 2gb\ninclude {tmp_path}/running\n\ndir /data\nappendonly no\n")
-    settings = rules.settings(tmp_path / "own")
+    settings = rules.read_settings(tmp_path / "own")
     assert settings == {"maxmemory": "1gb", "appendonly": "no", "save": "60 1", "dir": "/data"}
-    assert not rules.appends(settings)
+    assert not rules.is_aof_enabled(settings)
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_data_directory_is_converted_to_the_configured_format(
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(name)
     for _ in range(2):
-        rules.lay(tmp_path, settings)
+        rules.convert_format(tmp_path, settings)
     files = {str(file.relative_to(tmp_path)): file.read_text() for file in tmp_path.rglob("*") if file.is_file()}
     assert files == after
 
@@ -78,5 +78,5 @@ def test_disabling_aof_without_a_snapshot_is_refused(tmp_path: Path) -> None:
     (tmp_path / "appendonlydir").mkdir()
     (tmp_path / MANIFEST).touch()
     with pytest.raises(ValueError, match="has an append-only file and no snapshot"):
-        rules.lay(tmp_path, AOF_OFF)
+        rules.convert_format(tmp_path, AOF_OFF)
     assert (tmp_path / MANIFEST).exists()

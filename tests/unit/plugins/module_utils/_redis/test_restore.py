@@ -22,7 +22,7 @@ ADDRESSES = {name: f"10.0.{ord(name[0]) - 96}.{name[1]}:6379" for name in ZONES}
 
 def manifest(number: int = 3) -> dict[str, Any]:
     """Return the manifest data for a backup of `number` shards, in its JSON form."""
-    parts = shards.divided(((0, shards.SLOTS - 1),), number)
+    parts = shards.split_slots(((0, shards.SLOTS - 1),), number)
     return {"shards": [{"slots": [list(pair) for pair in part], "file": f"{part[0][0]}.rdb"} for part in parts]}
 
 
@@ -32,11 +32,11 @@ def member_zones(number: int) -> dict[str, str]:
 
 
 def test_every_shard_has_a_primary_and_a_replica_in_another_zone() -> None:
-    places = rules.layout(manifest(), ZONES, 1, "t")
+    places = rules.assign_roles(manifest(), ZONES, 1, "t")
     primaries = {name: place for name, place in places.items() if place.slots}
     assert sorted(ZONES[name] for name in primaries) == ["a", "b", "c"]
     assert sorted(place.file for place in primaries.values()) == ["0.rdb", "10922.rdb", "5461.rdb"]
-    assert sum(shards.count(place.slots) for place in primaries.values()) == shards.SLOTS
+    assert sum(shards.count_slots(place.slots) for place in primaries.values()) == shards.SLOTS
     replicas = {name: place.primary for name, place in places.items() if not place.slots}
     assert sorted(replicas.values()) == sorted(primaries)
     assert all(ZONES[name] != ZONES[primary] for name, primary in replicas.items())
@@ -45,14 +45,14 @@ def test_every_shard_has_a_primary_and_a_replica_in_another_zone() -> None:
 
 
 def test_layout_is_deterministic_and_node_ids_differ_between_restores() -> None:
-    assert rules.layout(manifest(), ZONES, 1, "t") == rules.layout(manifest(), ZONES, 1, "t")
-    first, second = (rules.layout(manifest(), ZONES, 1, token) for token in "tu")
+    assert rules.assign_roles(manifest(), ZONES, 1, "t") == rules.assign_roles(manifest(), ZONES, 1, "t")
+    first, second = (rules.assign_roles(manifest(), ZONES, 1, token) for token in "tu")
     assert not {place.id for place in first.values()} & {place.id for place in second.values()}
 
 
 @pytest.mark.parametrize(("number", "members"), [(3, 6), (3, 8), (3, 9), (5, 10)])
 def test_surplus_members_become_replicas(number: int, members: int) -> None:
-    places = rules.layout(manifest(number), member_zones(members), 1, "t")
+    places = rules.assign_roles(manifest(number), member_zones(members), 1, "t")
     replica_counts = Counter(place.primary for place in places.values() if place.primary)
     assert sum(1 for place in places.values() if place.slots) == number == len(replica_counts)
     assert sum(replica_counts.values()) == members - number
@@ -75,16 +75,16 @@ def test_backup_that_is_incomplete_or_does_not_fit_is_refused(
     backup: dict[str, Any], zones: dict[str, str], problem: str
 ) -> None:
     with pytest.raises(Failed, match=problem):
-        rules.layout(backup, zones, 1, "t")
+        rules.assign_roles(backup, zones, 1, "t")
 
 
 def test_generated_nodes_conf_lists_all_members_and_slots() -> None:
-    places = rules.layout(manifest(), ZONES, 1, "t")
+    places = rules.assign_roles(manifest(), ZONES, 1, "t")
     text = rules.nodes_file(places, "a2", ADDRESSES, 16379)
-    view = shards.peers(text)
+    view = shards.parse_peers(text)
     assert {peer.address for peer in view.values()} == set(ADDRESSES.values())
     assert [peer.id for peer in view.values() if "myself" in peer.flags] == [places["a2"].id]
-    assert sum(shards.count(peer.slots) for peer in view.values()) == shards.SLOTS
+    assert sum(shards.count_slots(peer.slots) for peer in view.values()) == shards.SLOTS
     assert view[places["a2"].id].primary == places[places["a2"].primary].id
     assert text.endswith("vars currentEpoch 3 lastVoteEpoch 0\n")
 
@@ -98,8 +98,10 @@ def test_generated_nodes_conf_lists_all_members_and_slots() -> None:
     ],
 )
 def test_shard_ids_are_omitted_before_redis_7_2(output: str, has_shard_ids: bool) -> None:  # noqa: FBT001 - a case of the table
-    assert rules.knows_shards(output) is has_shard_ids
-    text = rules.nodes_file(rules.layout(manifest(), ZONES, 1, "t"), "a2", ADDRESSES, 16379, with_shards=has_shard_ids)
+    assert rules.supports_shard_ids(output) is has_shard_ids
+    text = rules.nodes_file(
+        rules.assign_roles(manifest(), ZONES, 1, "t"), "a2", ADDRESSES, 16379, with_shards=has_shard_ids
+    )
     assert ("shard-id=" in text) is has_shard_ids
 
 
@@ -120,7 +122,7 @@ def test_swap_is_idempotent_and_keeps_the_old_data(plan: rules.Plan) -> None:
     for _ in range(2):
         rules.swap(plan)
     assert (plan.data / "nodes.conf").read_text() == "nodes"
-    assert [path.name for path in plan.aside.iterdir()] == ["old"]
+    assert [path.name for path in plan.previous_dir.iterdir()] == ["old"]
 
 
 @pytest.mark.parametrize(
@@ -136,8 +138,8 @@ def test_backup_is_placed_where_the_server_loads_it(
 ) -> None:
     (tmp_path / "copy.rdb").write_text("copied")
     rules.prepare(plan, tmp_path / "copy.rdb", USER, settings)
-    assert (plan.prepared / data_file).read_text() == "copied"
-    assert (plan.prepared / "appendonlydir").exists() is (settings["appendonly"] == "yes")
+    assert (plan.staging_dir / data_file).read_text() == "copied"
+    assert (plan.staging_dir / "appendonlydir").exists() is (settings["appendonly"] == "yes")
 
 
 @pytest.mark.parametrize(
@@ -146,4 +148,4 @@ def test_backup_is_placed_where_the_server_loads_it(
 )
 def test_loaded_and_expired_keys_are_checked_against_the_backup(loaded: int, expired: int, message: str) -> None:
     output = f"# Persistence\r\nrdb_last_load_keys_expired:{expired}\r\nrdb_last_load_keys_loaded:{loaded}\r\n"
-    assert rules.lacking(output, 8) == message
+    assert rules.key_count_problem(output, 8) == message

@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import Node, Peer, Ranges, Reading
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import ClusterView, Node, Peer, Ranges
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards_guard import State
 
 ZONES = {"a1": "a", "b1": "b", "c1": "c", "a2": "a", "b2": "b", "c2": "c"}
@@ -35,7 +35,7 @@ def cluster(
     strangers: tuple[str, ...] = (),
     extra: tuple[Peer, ...] = (),
     **changes: Any,
-) -> Reading:
+) -> ClusterView:
     """Return a cluster whose nodes share one view. down: unreachable nodes. strangers: nodes that have not joined.
 
     extra: additional entries in the shared view. changes: fields to override on all nodes.
@@ -61,11 +61,11 @@ def cluster(
         node = Node(name, zone, address(name), own.id, {own.id: own} if name in strangers else common)
         node = replace(node, linked=name in follows, offset=100, **changes)
         nodes[name] = Node(name, zone, address(name), error="no answer") if name in down else node
-    return Reading(nodes)
+    return ClusterView(nodes)
 
 
-def step_descriptions(reading: Reading) -> list[str]:
-    return [step.text for step in shards.steps(reading, 1)]
+def step_descriptions(reading: ClusterView) -> list[str]:
+    return [step.text for step in shards.next_steps(reading, 1)]
 
 
 FRESH = cluster({}, {}, strangers=tuple(ZONES), state="fail")
@@ -122,13 +122,13 @@ UNBALANCED = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a1":
         ),
     ],
 )
-def test_next_steps_converge_the_cluster(observed: Reading, result: list[str]) -> None:
+def test_next_steps_converge_the_cluster(observed: ClusterView, result: list[str]) -> None:
     assert sorted(step_descriptions(observed)) == sorted(result)
 
 
 def test_primaries_are_not_rebalanced_while_a_replica_is_disconnected() -> None:
     nodes = {**UNBALANCED.nodes, "b2": replace(UNBALANCED.nodes["b2"], linked=False)}
-    assert shards.steps(Reading(nodes), 1) == []
+    assert shards.next_steps(ClusterView(nodes), 1) == []
 
 
 @pytest.mark.parametrize(
@@ -144,14 +144,14 @@ def test_primaries_are_not_rebalanced_while_a_replica_is_disconnected() -> None:
         ),
     ],
 )
-def test_slots_are_not_assigned_while_a_member_is_down_or_has_data(observed: Reading, reason: str) -> None:
+def test_slots_are_not_assigned_while_a_member_is_down_or_has_data(observed: ClusterView, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        shards.steps(observed, 1)
+        shards.next_steps(observed, 1)
 
 
 def test_member_of_another_cluster_is_refused() -> None:
     with pytest.raises(Failed, match="c1 serves slots 10922-16383 of another cluster than a1"):
-        shards.steps(cluster(strangers=("c1",)), 1)
+        shards.next_steps(cluster(strangers=("c1",)), 1)
 
 
 @pytest.mark.parametrize(
@@ -171,13 +171,13 @@ def test_bootstrap_rejects_unsuitable_member_zone_or_replica_counts(
     zones: dict[str, str], replicas: int, reason: str
 ) -> None:
     with pytest.raises(Failed, match=reason):
-        shards.founders(zones, replicas)
+        shards.initial_primaries(zones, replicas)
 
 
 def test_successor_in_another_zone_beats_a_slightly_higher_offset() -> None:
     nodes = dict(cluster(follows={"a2": "a1", "b2": "c1", "c2": "a1"}).nodes)
     nodes["a2"] = replace(nodes["a2"], offset=101)
-    assert State(Reading(nodes)).successor("a1") == "c2"
+    assert State(ClusterView(nodes)).successor("a1") == "c2"
 
 
 @pytest.mark.parametrize(
@@ -199,7 +199,7 @@ def test_successor_in_another_zone_beats_a_slightly_higher_offset() -> None:
     ],
 )
 def test_guard_lists_reasons_against_stopping_and_names_the_successor(
-    observed: Reading, name: str, reasons: list[str], successor: str
+    observed: ClusterView, name: str, reasons: list[str], successor: str
 ) -> None:
     state = State(observed)
     assert (state.reasons(name), state.successor(name)) == (reasons, successor)
@@ -221,8 +221,8 @@ def test_guard_lists_reasons_against_stopping_and_names_the_successor(
         ),
     ],
 )
-def test_health_check_reports_cluster_problems(observed: Reading, problems: list[str]) -> None:
-    result = shards.judge(observed, 1)
+def test_health_check_reports_cluster_problems(observed: ClusterView, problems: list[str]) -> None:
+    result = shards.find_problems(observed, 1)
     assert len(result) >= len(problems)
     assert all(any(part in message for message in result) for part in problems), result
     assert bool(result) == bool(problems)
@@ -230,28 +230,28 @@ def test_health_check_reports_cluster_problems(observed: Reading, problems: list
 
 def test_forget_is_refused_for_a_primary_or_while_another_member_is_down() -> None:
     with pytest.raises(Failed, match="a1 still leads the slots 0-5460"):
-        shards.forgets(cluster(), "a1", "")
+        shards.plan_removal(cluster(), "a1", "")
     failed_over = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a2": "b1", "b2": "c1"}, down=("a1",))
-    assert {step.node for step in shards.forgets(failed_over, "a1", "")} == set(ZONES) - {"a1"}
+    assert {step.node for step in shards.plan_removal(failed_over, "a1", "")} == set(ZONES) - {"a1"}
     with pytest.raises(Failed, match="a2 is not forgotten while b2 is down"):
-        shards.forgets(cluster(down=("b2",)), "a2", "")
+        shards.plan_removal(cluster(down=("b2",)), "a2", "")
 
 
 def test_cluster_meet_uses_the_actual_bus_port() -> None:
     """Redis would add 10000 to the server's port."""
     nodes = {}
     for name, zone in ZONES.items():
-        own = shards.peers(f"{name * 4} {address(name)}@10022 myself,master - 0 0 0 connected")
+        own = shards.parse_peers(f"{name * 4} {address(name)}@10022 myself,master - 0 0 0 connected")
         nodes[name] = Node(name, zone, address(name), name * 4, own)
-    commands = {step.node: tuple(step.command) for step in shards.meetings(Reading(nodes))}
+    commands = {step.node: tuple(step.command) for step in shards.plan_meets(ClusterView(nodes))}
     assert commands == {name: ("CLUSTER", "MEET", "10.0.1.1", 6379, 10022) for name in ZONES if name != "a1"}
 
 
 def test_cluster_nodes_output_is_parsed() -> None:
-    result = shards.peers(
+    result = shards.parse_peers(
         "07c 10.0.0.1:6379@16379,host myself,master - 0 1426238316232 2 connected 0-5 7 [93-<-e7d]\n"
         "e7d 10.0.0.2:6379@16379 slave,fail 07c 1426238317239 0 2 disconnected\n"
     )
     slots = ((0, 5), (7, 7))
     assert result["07c"] == Peer("07c", "10.0.0.1:6379", frozenset({"myself", "master"}), "", slots, 16379)
-    assert (result["e7d"].primary, result["e7d"].lost) == ("07c", True)
+    assert (result["e7d"].primary, result["e7d"].is_lost) == ("07c", True)

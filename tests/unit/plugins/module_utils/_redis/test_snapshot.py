@@ -29,7 +29,7 @@ def healthy_shards() -> list[dict[str, Any]]:
 
 
 def test_shards_are_sorted_by_slot_with_their_primary_and_replicas() -> None:
-    found = rules.shards(reversed(healthy_shards()))
+    found = rules.parse_shards(reversed(healthy_shards()))
     assert [shard["slots"] for shard in found] == [[tuple(pair)] for pair in THIRDS]
     assert [shard["primary"] for shard in found] == ["10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379"]
     assert [shard["replicas"] for shard in found] == [["10.0.0.4:6379"], ["10.0.0.5:6379"], ["10.0.0.6:6379"]]
@@ -38,7 +38,7 @@ def test_shards_are_sorted_by_slot_with_their_primary_and_replicas() -> None:
 def test_shard_may_have_several_ranges_and_a_slotless_shard_is_skipped() -> None:
     shards = [*reply(([], [node(7, "master")])), *healthy_shards()]
     shards[1]["slots"], shards[2]["slots"] = [0, 99, 200, 5460], [100, 199, 5461, 10921]
-    assert [shard["slots"] for shard in rules.shards(shards)] == [
+    assert [shard["slots"] for shard in rules.parse_shards(shards)] == [
         [(0, 99), (200, 5460)], [(100, 199), (5461, 10921)], [(10922, 16383)],
     ]  # fmt: skip
 
@@ -51,13 +51,13 @@ def test_slots_without_an_online_primary_are_named_in_the_error(health: dict[str
     shards = healthy_shards()
     shards[1]["nodes"] = [node(5, "replica"), node(2, "master", health["master"])]
     with pytest.raises(SystemExit, match=f"no primary that answers has the slots {slot_range}"):
-        rules.shards(shards)
+        rules.parse_shards(shards)
 
 
 def test_failed_replica_is_not_a_backup_source() -> None:
     shards = healthy_shards()
     shards[0]["nodes"][0]["health"] = "fail"
-    assert rules.shards(shards)[0]["replicas"] == []
+    assert rules.parse_shards(shards)[0]["replicas"] == []
 
 
 @pytest.mark.parametrize(
@@ -72,12 +72,12 @@ def test_failed_replica_is_not_a_backup_source() -> None:
     ],
 )
 def test_slot_gaps_and_overlaps_are_reported(pairs: Any, problem: str) -> None:
-    assert rules.gap(list(pairs)) == problem
+    assert rules.coverage_problem(list(pairs)) == problem
 
 
 def test_ipv6_address_is_formatted_and_parsed() -> None:
-    assert rules.where({"ip": "fd00::1", "port": 6379}) == "[fd00::1]:6379"
-    assert rules.member("[fd00::1]:6379")[1:] == ["-h", "fd00::1", "-p", "6379"]
+    assert rules.node_address({"ip": "fd00::1", "port": 6379}) == "[fd00::1]:6379"
+    assert rules.cli_for("[fd00::1]:6379")[1:] == ["-h", "fd00::1", "-p", "6379"]
 
 
 @pytest.mark.parametrize(
@@ -91,13 +91,13 @@ def test_ipv6_address_is_formatted_and_parsed() -> None:
 def test_replica_is_the_backup_source_only_when_in_sync(
     monkeypatch: pytest.MonkeyPatch, facts: dict[str, str], source: str
 ) -> None:
-    monkeypatch.setattr(rules, "SYNC", 0.3)
+    monkeypatch.setattr(rules, "SYNC_TIMEOUT", 0.3)
     monkeypatch.setattr(
         rules, "replication", lambda address: facts if address == "replica:1" else {"master_repl_offset": "100"}
     )
-    assert rules.source({"primary": "primary:1", "replicas": ["replica:1"]}) == source
+    assert rules.choose_source({"primary": "primary:1", "replicas": ["replica:1"]}) == source
 
 
 def test_key_count_is_read_from_the_rdb_check_output() -> None:
     reply = "[offset 168] \\o/ RDB looks OK! \\o/\n[info] 8 keys read\n[info] 2 expires\n[info] 0 already expired\n"
-    assert rules.keys(reply) == 8
+    assert rules.parse_key_count(reply) == 8

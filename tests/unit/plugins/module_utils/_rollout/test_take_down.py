@@ -33,7 +33,7 @@ class Cluster:
     def down(self, name):
         return name in self.stopped
 
-    def leads(self, name):
+    def is_leader(self, name):
         return name == self.leader
 
     def reasons(self, _name):

@@ -9,8 +9,8 @@ import time
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import Unit
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import status as postgresql
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import status as redis
 from ansible_collections.holdfast.platform.plugins.module_utils._status import host, members
@@ -18,7 +18,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._status import h
 
 def test_the_metrics_of_a_backup_are_read_back(tmp_path):
     settings = restic.Settings("shop", "c", [], {}, "", "", 3600, {}, state=str(tmp_path / "backup"))
-    restic.tell(
+    restic.write_metrics(
         settings,
         {"s1": {"error": "", "time": 100, "seconds": 1}, "s2": {"error": "full", "time": 100, "seconds": 1}},
         7,
@@ -73,7 +73,7 @@ def test_units(units, optional, problems):
     ],
 )
 def test_postgresql(own, lag, serving, problem):
-    report = postgresql.judge({"state": "running", **own}, {"members": [{"name": "db2", "lag": lag}]}, 10)
+    report = postgresql.build_report({"state": "running", **own}, {"members": [{"name": "db2", "lag": lag}]}, 10)
     assert (report.serving, "".join(report.problems)) == (serving, problem)
 
 
@@ -88,7 +88,7 @@ def test_postgresql(own, lag, serving, problem):
     ],
 )
 def test_redis(facts, sharded, serving, problems):
-    report = redis.judge(facts, {}, sharded=sharded)
+    report = redis.build_report(facts, {}, sharded=sharded)
     assert (report.serving, len(report.problems)) == (serving, problems)
 
 
@@ -99,4 +99,4 @@ def test_the_redis_primary_knows_the_lag_of_its_replicas():
         "slave0": "ip=192.0.2.2,port=6379,offset=90",
         "master_repl_offset": "100",
     }
-    assert redis.judge(facts, {"db2": "192.0.2.2:6379"}, sharded=False).lags == {"db2": 10}
+    assert redis.build_report(facts, {"db2": "192.0.2.2:6379"}, sharded=False).lags == {"db2": 10}

@@ -56,13 +56,13 @@ SOURCE = 'package main\n\nimport (\n\t"fmt"\n\t_ "example.org/a"\n\t"example.org
 
 
 def test_omitted_imports_are_removed_from_the_source() -> None:
-    changed = go.without(SOURCE, ["example.org/a"], "main.go")
+    changed = go.remove_imports(SOURCE, ["example.org/a"], "main.go")
     assert changed == 'package main\n\nimport (\n\t"fmt"\n\t"example.org/b"\n)\n'
 
 
 def test_omitting_an_absent_import_fails() -> None:
     with pytest.raises(Failed, match=r"main\.go: does not import example.org/c"):
-        go.without(SOURCE, ["example.org/c"], "main.go")
+        go.remove_imports(SOURCE, ["example.org/c"], "main.go")
 
 
 @pytest.mark.parametrize(
@@ -85,7 +85,7 @@ def test_unusable_go_toolchain_fails_with_the_reason(
         (tmp_path / "go").chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path))
     with pytest.raises(Failed, match=message):
-        go.ready("1.26.8")
+        go.check_toolchain("1.26.8")
 
 
 def test_older_go_switches_to_the_pinned_toolchain(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -93,7 +93,7 @@ def test_older_go_switches_to_the_pinned_toolchain(tmp_path: Path, monkeypatch: 
     (tmp_path / "go").write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
     (tmp_path / "go").chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path))
-    assert go.ready("1.26.8") == "go1.26.8"
+    assert go.check_toolchain("1.26.8") == "go1.26.8"
 
 
 def test_module_is_patched_in_a_copy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -107,7 +107,7 @@ def test_module_is_patched_in_a_copy(tmp_path: Path, monkeypatch: pytest.MonkeyP
     monkeypatch.setattr(go, "_run", lambda argv, *_: f"{origin}\n" if "list" in argv else "")
     recipe = {"modules": {"example.org/demo": "v1.0.0"}, "omit": {"example.org/demo/cmd/main.go": ["example.org/a"]}}
     build = lock.Build({}, recipe["modules"], {}, {}, [], {}, recipe["omit"], {})
-    go._change(build, work, {})
+    go._patch_modules(build, work, {})
     assert (work / "go.mod").read_text() == "module x\nreplace example.org/demo => ./changed-0\n"
     assert "example.org/a" not in (work / "changed-0/cmd/main.go").read_text()
     assert (origin / "cmd/main.go").read_text() == SOURCE
@@ -129,9 +129,9 @@ def test_in_tree_binary_is_built_with_all_its_packages(tmp_path: Path, monkeypat
 
 
 def test_edit_replaces_every_occurrence_literally() -> None:
-    assert go.edited("a(1); b; a(1)", {"a(1)": r"c{\1}"}, "main.go") == r"c{\1}; b; c{\1}"
+    assert go.apply_edits("a(1); b; a(1)", {"a(1)": r"c{\1}"}, "main.go") == r"c{\1}; b; c{\1}"
 
 
 def test_edit_that_no_longer_matches_is_rejected() -> None:
     with pytest.raises(Failed, match=r"main\.go: does not contain `d`, which `edit` names"):
-        go.edited("a; b", {"a": "c", "d": "e"}, "main.go")
+        go.apply_edits("a; b", {"a": "c", "d": "e"}, "main.go")

@@ -26,7 +26,7 @@ def write_binary(directory: Path, name: str, mtime: int = 0) -> Path:
 
 def base(directory: Path) -> Path:
     target = directory / "base.tar"
-    with image.opened(target) as output:
+    with image.create_tar(target) as output:
         entry = tarfile.TarInfo("usr")
         entry.type, entry.mode = tarfile.DIRTYPE, 0o755
         output.addfile(entry)
@@ -90,7 +90,7 @@ NOTE: This is only a simulation!
 
 
 def test_packages_are_parsed_from_apt_download_uris() -> None:
-    assert debian_tree.files_of(URIS) == {
+    assert debian_tree.parse_uris(URIS) == {
         "conntrack_1%3a1.4.7-1+b2_amd64.deb": "conntrack=1:1.4.7-1+b2",
         "netbase_6.4_all.deb": "netbase=6.4",
     }

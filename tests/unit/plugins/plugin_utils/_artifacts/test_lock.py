@@ -56,7 +56,7 @@ def test_collection_lock_file_is_valid() -> None:
 
 def test_placeholders_are_filled_in(tmp_path: Path) -> None:
     demo = load(tmp_path, ENTRY)
-    assert demo.fill("{version} {major} {minor} {architecture}", "arm64") == "1.2.3 1 2 arm64"
+    assert demo.expand("{version} {major} {minor} {architecture}", "arm64") == "1.2.3 1 2 arm64"
     assert demo.images[0].reference == "example.org/demo:v1.2.3"
     assert demo.images[0].entrypoint == ["/usr/local/bin/demo"]
 
@@ -146,4 +146,4 @@ def test_cache_keys_differ_by_architecture_and_source(tmp_path: Path) -> None:
 
 def test_unknown_artifact_name_is_rejected_with_a_suggestion() -> None:
     with pytest.raises(InvalidError, match=r"artifacts\.etcdd: there is no such artifact; did you mean 'etcd'"):
-        artifact_lock.load().chosen(["etcdd"])
+        artifact_lock.load().select(["etcdd"])

@@ -49,7 +49,7 @@ def elf(machine: int, order: str = "<") -> bytes:
     ],
 )
 def test_architecture_is_read_from_the_elf_header(header: bytes, description: str) -> None:
-    assert artifact_elf.told(header) == description
+    assert artifact_elf.parse_header(header) == description
 
 
 class FakeGo:
@@ -70,7 +70,7 @@ class FakeGo:
 def go(monkeypatch: pytest.MonkeyPatch) -> FakeGo:
     fake = FakeGo()
     monkeypatch.setattr(artifact_go, "build", fake.build)
-    monkeypatch.setattr(artifact_go, "ready", lambda go: f"go{go}")
+    monkeypatch.setattr(artifact_go, "check_toolchain", lambda go: f"go{go}")
     return fake
 
 
@@ -84,7 +84,7 @@ def test_missing_artifact_is_built_once(tmp_path: Path, go: FakeGo) -> None:
     local_mirror.fill([PAUSE])
     local_mirror.fill([PAUSE])
     assert (local_mirror.missing([PAUSE]), go.builds) == ([], 1)
-    artifact_dir = local_mirror.place(PAUSE)
+    artifact_dir = local_mirror.directory_for(PAUSE)
     image = json.loads((artifact_dir / artifacts_mirror.RECORD).read_text(encoding="utf-8"))["images"]["pause"]
     assert image["reference"] == "registry.k8s.io/pause:3.10.2"
     assert image["sha256"] == artifacts_image.sha256(artifact_dir / image["file"])
@@ -121,7 +121,7 @@ def test_interrupted_build_is_ignored_and_cleaned_up(tmp_path: Path, go: FakeGo)
     local_mirror = mirror(tmp_path)
     with pytest.raises(KeyboardInterrupt):
         local_mirror.fill([PAUSE])
-    leftover = tmp_path / f".{local_mirror.place(PAUSE, 'build').name}.abc"  # as left behind by kill -9
+    leftover = tmp_path / f".{local_mirror.directory_for(PAUSE, 'build').name}.abc"  # as left behind by kill -9
     leftover.mkdir()
     assert local_mirror.missing([PAUSE]) == ["pause"]
     go.meanwhile = lambda: None
@@ -144,7 +144,7 @@ def test_build_that_differs_from_the_pinned_checksum_is_rejected(tmp_path: Path,
 
 def test_listing_shows_the_source_of_every_artifact(tmp_path: Path, go: FakeGo) -> None:
     lock = artifact_lock.load()
-    rows = mirror(tmp_path).listed(lock.artifacts.values())
+    rows = mirror(tmp_path).list_downloads(lock.artifacts.values())
     assert {row["artifact"] for row in rows} == set(lock.artifacts)
     assert {
         "artifact": "etcd",
@@ -152,7 +152,7 @@ def test_listing_shows_the_source_of_every_artifact(tmp_path: Path, go: FakeGo) 
         "url": "go module go.etcd.io/etcd/server/v3@v3.6.8",
     }.items() <= next(row for row in rows if row["artifact"] == "etcd").items()
     assert "this collection, and what ./programs/pause/go.mod names" in [row["url"] for row in rows]
-    released = artifacts_mirror.Mirror(tmp_path, "amd64", "release").listed([lock.artifacts["containerd"]])
+    released = artifacts_mirror.Mirror(tmp_path, "amd64", "release").list_downloads([lock.artifacts["containerd"]])
     assert [row["sum"] for row in released] == [f"{row['url']}.sha256sum" for row in released]
 
 
@@ -161,13 +161,16 @@ def test_artifact_checksum_matches_sha256sum_of_its_binaries(tmp_path: Path) -> 
     checksums = {
         name: artifacts_image.sha256(path) for name in "ba" if (path := tmp_path / name) and path.write_text(name)
     }
-    assert artifacts_mirror.total(checksums) == "cb13f400dcb618e400d0f7d54f7cdb330d37a07272cb99a1016cda5830a10556"
+    assert (
+        artifacts_mirror.combined_checksum(checksums)
+        == "cb13f400dcb618e400d0f7d54f7cdb330d37a07272cb99a1016cda5830a10556"
+    )
 
 
 def test_record_has_the_artifact_name_version_and_architecture(tmp_path: Path, go: FakeGo) -> None:
     local_mirror = mirror(tmp_path)
     local_mirror.fill([PAUSE])
-    record = json.loads((local_mirror.place(PAUSE) / artifacts_mirror.RECORD).read_text(encoding="utf-8"))
+    record = json.loads((local_mirror.directory_for(PAUSE) / artifacts_mirror.RECORD).read_text(encoding="utf-8"))
     assert (record["name"], record["version"], record["architecture"]) == ("pause", "3.10.2", "amd64")
 
 
@@ -180,8 +183,8 @@ def test_hosts_are_offered_the_archives_in_the_mirror(tmp_path: Path, go: FakeGo
     mirror(tmp_path).fill([demo])
     ((after,), files) = artifacts_mirror.offers(tmp_path, [demo], "http://mirror.example/x/")
     (offer,) = after["offers"]["amd64"]
-    assert files[offer["sha256"]] == mirror(tmp_path).place(demo) / "pause.tar"
-    assert offer["url"] == f"http://mirror.example/x/{mirror(tmp_path).place(demo).name}/pause.tar"
+    assert files[offer["sha256"]] == mirror(tmp_path).directory_for(demo) / "pause.tar"
+    assert offer["url"] == f"http://mirror.example/x/{mirror(tmp_path).directory_for(demo).name}/pause.tar"
     assert [offer.keys() for offer in after["offers"]["arm64"]] == [{"key"}]
 
 
@@ -200,7 +203,7 @@ def test_hosts_are_offered_the_images_in_the_mirror(tmp_path: Path, go: FakeGo) 
     ((after,), files) = artifacts_mirror.images(tmp_path, images, "http://mirror.example/x/")
     assert list(after["offers"]) == ["amd64"]
     offer = after["offers"]["amd64"]
-    artifact_dir = mirror(tmp_path).place(artifact)
+    artifact_dir = mirror(tmp_path).directory_for(artifact)
     assert files == {offer["sha256"]: artifact_dir / "pause.image.tar"}
     assert offer["url"] == f"http://mirror.example/x/{artifact_dir.name}/pause.image.tar"
     assert offer["id"].startswith("sha256:")

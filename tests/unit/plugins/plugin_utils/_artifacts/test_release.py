@@ -37,10 +37,10 @@ OTHER = "b" * 64
 )
 def test_checksum_is_parsed_from_vendor_checksum_files(text: str, expected: str) -> None:
     if len(expected) == 64:
-        assert artifact_release.sum_of(text, "demo.tgz") == expected
+        assert artifact_release.parse_checksum(text, "demo.tgz") == expected
     else:
         with pytest.raises(Failed, match=expected):
-            artifact_release.sum_of(text, "demo.tgz")
+            artifact_release.parse_checksum(text, "demo.tgz")
 
 
 def test_archive_is_one_download_and_bare_binaries_are_one_each() -> None:

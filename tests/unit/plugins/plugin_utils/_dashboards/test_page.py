@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.filter.dashboard_page import dashboard_page
 from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards import page, panels
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from tests.browser import seen
+from tests.browser import inspect_page
 
 HOSTS = [{"name": f"db-{zone}1", "zone": zone} for zone in "abc"]
 EVIL = "</script></title><script>document.body.remove()</script><img src=x onerror=alert(1)><!--"
@@ -32,7 +32,7 @@ EVIL = "</script></title><script>document.body.remove()</script><img src=x onerr
     ],
 )
 def test_series_are_named_by_their_distinguishing_labels(labels: list[dict[str, str]], names: list[str]) -> None:
-    assert page.named(labels) == names
+    assert page.legend_names(labels) == names
 
 
 def query_results(queries: list[str], height: float) -> dict[str, Any]:
@@ -56,7 +56,7 @@ def test_browser_draws_every_panel_and_escapes_markup(tmp_path: Path) -> None:
     file.write_text(
         dashboard_page([{"unreachable": True}, empty_results, results], dashboards, HOSTS, EVIL), encoding="utf-8"
     )
-    rendered = seen(file)
+    rendered = inspect_page(file)
     assert rendered["heading"] == EVIL
     assert rendered["loaded"] == []
     assert "img" not in rendered["elements"]

@@ -34,7 +34,7 @@ def test_site_dashboard_collects_panels_marked_for_the_site(tmp_path: Path) -> N
     shop = {"title": "The shop", "panels": [PANEL, PANEL | {"title": "Carts", "site": True}]}
     watch = {"title": "Watch", "panels": [PANEL | {"title": "Alerts", "site": True}]}
     catalog = services(tmp_path, shop=shop, cellar=None, watch=watch)
-    dashboards = panels.dashboards(catalog.placed(["shop", "cellar", "watch"]))
+    dashboards = panels.dashboards(catalog.site_services(["shop", "cellar", "watch"]))
     assert [
         (dashboard["name"], dashboard["title"], [panel["title"] for panel in dashboard["panels"]])
         for dashboard in dashboards
@@ -44,7 +44,7 @@ def test_site_dashboard_collects_panels_marked_for_the_site(tmp_path: Path) -> N
         ("watch", "Watch", ["Alerts"]),
     ]
     assert dashboards[1]["panels"][0] == PANEL
-    assert panels.dashboards(catalog.placed(["cellar"])) == []
+    assert panels.dashboards(catalog.site_services(["cellar"])) == []
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_site_dashboard_collects_panels_marked_for_the_site(tmp_path: Path) -> N
 def test_invalid_panel_is_reported_with_file_and_key(tmp_path: Path, panel: dict[str, Any], message: str) -> None:
     catalog = services(tmp_path, shop={"title": "Shop", "panels": [panel]})
     with pytest.raises(InvalidError) as error:
-        panels.dashboards(catalog.placed(["shop"]))
+        panels.dashboards(catalog.site_services(["shop"]))
     assert f"{tmp_path}/shop/meta/dashboard.yml: {message}" in str(error.value)
 
 

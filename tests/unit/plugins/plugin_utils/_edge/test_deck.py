@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.holdfast.platform.plugins.module_utils._kong import stored
+from ansible_collections.holdfast.platform.plugins.module_utils._kong import planner
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import deck, kong
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
@@ -57,7 +57,7 @@ plugins:
 
 def merged(*texts: str) -> dict[str, Any]:
     files = [{"file": f"kong{number}.yml", "content": yaml.safe_load(text)} for number, text in enumerate(texts)]
-    return deck.merged(DECLARED, files, {"DECK_KEY": "the-key", "DECK_RATE": 5})
+    return deck.merge(DECLARED, files, {"DECK_KEY": "the-key", "DECK_RATE": 5})
 
 
 def test_references_and_variables_are_resolved() -> None:
@@ -74,17 +74,17 @@ def test_references_and_variables_are_resolved() -> None:
         {"name": "rate-limiting", "service": "shop", "consumer": "1001", "config": limit},
         {"name": "prometheus", "config": {"latency_metrics": True, "per_consumer": True}},
     ]
-    assert kong.names(config) == ["office.example.org", "shop.example.org"]
+    assert kong.certificate_names(config) == ["office.example.org", "shop.example.org"]
 
 
 def test_credentials_are_hidden() -> None:
     config = merged(FILE)
     for secret in ("the-key", "open-sesame", "PRIVATE"):
-        assert (secret in kong.text(config), secret in kong.shown(config)) == (True, False)
+        assert (secret in kong.serialize(config), secret in kong.serialize_redacted(config)) == (True, False)
 
 
 def test_database_plan_includes_every_entity() -> None:
-    names = {step.name for step in stored.plan(json.loads(kong.text(merged(FILE))), {}).steps}
+    names = {step.name for step in planner.plan(json.loads(kong.serialize(merged(FILE))), {}).steps}
     assert len(names) == 16
     assert {"plugin rate-limiting of service shop of consumer 1001", "target 10.0.0.5:80 of upstream pool"} < names
 

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle.diff import mask
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import kong
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret, SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
@@ -26,11 +26,11 @@ SECRETS = {
 
 
 def build_config(**declaration: Any) -> dict[str, Any]:
-    known = Known(catalogue.load(), lambda _: HOSTS, {}, "example.org")
+    known = SiteContext(catalogue.load(), lambda _: HOSTS, {}, "example.org")
     declared = {
         f"kong_{part}": declaration.get(part, {}) for part in ("services", "consumers", "certificates", "plugins")
     }
-    return kong.configuration(declared, known, SECRETS.__getitem__, ROOTS)
+    return kong.build_entities(declared, known, SECRETS.__getitem__, ROOTS)
 
 
 def test_site_service_gets_a_route_and_a_health_checked_tls_upstream() -> None:
@@ -45,7 +45,7 @@ def test_site_service_gets_a_route_and_a_health_checked_tls_upstream() -> None:
     assert upstream["host_header"] == "prometheus.example.org"
     active = upstream["healthchecks"]["active"]
     assert (active["type"], active["http_path"], active["https_sni"]) == ("https", "/-/ready", upstream["host_header"])
-    assert kong.names(config) == ["watch.example.org"]
+    assert kong.certificate_names(config) == ["watch.example.org"]
 
 
 def test_external_targets_keep_weights_and_custom_upstream_settings() -> None:
@@ -88,7 +88,7 @@ def test_credentials_are_masked_in_displayed_config_and_errors() -> None:
         certificates={"own": {"names": ["a.example.org"], "certificate": "C", "key": "PRIVATE"}},
         plugins={"x": plugin},
     )
-    text, shown = kong.text(config), kong.shown(config)
+    text, shown = kong.serialize(config), kong.serialize_redacted(config)
     assert json.loads(text)["consumers"] == config["consumers"]
     assert json.loads(text)["plugins"] == [{"name": "x", "config": plugin}]
     for secret in ("key-of-today", "key-of-tomorrow", "shops-word", "PRIVATE", "sesame", "Ali"):
@@ -102,7 +102,7 @@ def test_credentials_are_masked_in_displayed_config_and_errors() -> None:
 def test_special_characters_in_strings_survive_serialization() -> None:
     special = 'a"b\\c\n{{ 1 }} \\1'
     config = build_config(plugins={"x": {"secret": special, "name": "é"}})
-    assert json.loads(kong.text(config))["plugins"][0]["config"] == {"secret": special, "name": "é"}
+    assert json.loads(kong.serialize(config))["plugins"][0]["config"] == {"secret": special, "name": "é"}
 
 
 @pytest.mark.parametrize(
@@ -157,4 +157,4 @@ def test_consumer_keeps_native_kong_lists_with_credentials_masked() -> None:
     [office] = config["consumers"]
     assert office["acls"] == [{"group": "a"}, {"group": "b"}]
     assert [item["key"] for item in office["keyauth_credentials"]] == ["Own", "key-of-today", "key-of-tomorrow"]
-    assert "Own" not in kong.shown(config)
+    assert "Own" not in kong.serialize_redacted(config)

@@ -9,9 +9,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.behind import Known
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings, resolved
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import resolve_sites as resolved
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
@@ -23,7 +24,7 @@ def resolve_sites(sites: dict[str, Any], **settings: Any) -> dict[str, Any]:
         return [] if service == "redis" else HOSTS
 
     return resolved(
-        sites, Known(catalogue.load(), hosts, {"prometheus": {"web": 9999}}, "example.org"), Settings(**settings)
+        sites, SiteContext(catalogue.load(), hosts, {"prometheus": {"web": 9999}}, "example.org"), Settings(**settings)
     )
 
 

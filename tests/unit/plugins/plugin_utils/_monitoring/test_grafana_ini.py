@@ -30,11 +30,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     ],
 )
 def test_values_are_quoted_and_formatted_for_grafana_ini(value: Any, written: str) -> None:
-    assert grafana_ini.text({}, {"smtp": {"x": value}}) == f"\n[smtp]\nx = {written}"
+    assert grafana_ini.render({}, {"smtp": {"x": value}}) == f"\n[smtp]\nx = {written}"
 
 
 def test_global_settings_come_first_and_an_empty_section_keeps_its_defaults() -> None:
-    text = grafana_ini.text({"server": {"protocol": "https"}}, {"server": None, "instance_name": "north"})
+    text = grafana_ini.render({"server": {"protocol": "https"}}, {"server": None, "instance_name": "north"})
     assert text == "instance_name = north\n\n[server]\nprotocol = https"
 
 
@@ -50,5 +50,5 @@ def test_global_settings_come_first_and_an_empty_section_keeps_its_defaults() ->
 )
 def test_invalid_setting_is_rejected_without_showing_its_value(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InvalidError, match=re.escape(f"grafana_settings.{message}")) as error:
-        grafana_ini.text({}, settings)
+        grafana_ini.render({}, settings)
     assert "plum" not in str(error.value)

@@ -43,7 +43,7 @@ def test_invalid_rule_file_is_rejected_by_name(tmp_path: Path, text: str) -> Non
 @pytest.mark.parametrize("url", ["https://wiki.example.com/alerts", ""])
 def test_only_built_in_runbook_links_follow_the_base_url(url: str) -> None:
     custom = {"name": "own", "rules": [{"alert": "A", "annotations": {"runbook_url": "https://example.net/#a"}}]}
-    *built_in, other = rules.relinked([*metrics.rules(catalogue.load().services.values()), custom], url)
+    *built_in, other = rules.relink_runbooks([*metrics.rules(catalogue.load().services.values()), custom], url)
     assert other == custom
     for rule in (rule for group in built_in for rule in group["rules"] if "alert" in rule):
         assert rule["annotations"].get("runbook_url") == (f"{url}#{rule['alert'].lower()}" if url else None)
@@ -72,5 +72,5 @@ def test_each_virtual_ip_gets_a_rule_with_address_and_host_labels() -> None:
     ],
 )
 def test_retention_and_interval_settings_are_validated(variable: str, value: Any, reason: str) -> None:
-    problems = list(inputs.arrange({variable: value}, "all.yml"))
+    problems = list(inputs.coerce_variables({variable: value}, "all.yml"))
     assert [reason in problem.reason for problem in problems] == ([True] if reason else [])

@@ -20,9 +20,9 @@ from cryptography.x509.oid import ExtendedKeyUsageOID
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
     BACKDATE,
     Authority,
+    CertificateSpec,
     Pair,
     PkiError,
-    Wanted,
     certificate_due,
     check_authority,
     facts,
@@ -37,7 +37,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority i
 NOW = datetime(2026, 11, 21, 9, 0, tzinfo=UTC)
 DAY = timedelta(days=1)
 NAMES = ("data-a1.lab.internal", "data-a1", "10.77.1.11", "localhost", "127.0.0.1")
-WANTED = Wanted(names=NAMES, usage=("server", "client"), lifetime=90 * DAY)
+WANTED = CertificateSpec(names=NAMES, usage=("server", "client"), lifetime=90 * DAY)
 
 
 def make_authority(site: str) -> Authority:
@@ -65,7 +65,7 @@ def public(number: int = 0) -> str:
 
 
 def issued(at: datetime = NOW, number: int = 0, by: Authority = SITE_CA, **overrides: Any) -> str:
-    return sign(request(number), by, Wanted(**{**vars(WANTED), **overrides}), at)
+    return sign(request(number), by, CertificateSpec(**{**vars(WANTED), **overrides}), at)
 
 
 def leaf_only() -> str:

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
-    Wanted,
+    CertificateSpec,
     check_authority,
     make_root,
     needs_issue,
@@ -24,9 +24,9 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority i
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.site_ca import (
     POLICY,
     authority_of,
+    expand_path,
     fill_authority,
-    parts,
-    renewed,
+    new_values,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotation import (
@@ -128,7 +128,7 @@ PARTS = {
 def rotated(secrets: dict[str, Secret], path: str, *phases: str) -> dict[str, Secret]:
     """Return all secrets after a CA rotation has completed these phases."""
     secrets = dict(secrets)
-    for name, value in renewed(secrets, parts(secrets, path), "lab", NOW).items():
+    for name, value in new_values(secrets, expand_path(secrets, path), "lab", NOW).items():
         secrets[name] = begin(name, secrets[name], value, "r", RUN)
     for phase in phases:
         for name in PARTS[path]:
@@ -194,12 +194,12 @@ def test_abort_rolls_back_to_the_old_ca(phases: tuple[str, ...]) -> None:
     ],
 )
 def test_rotation_path_expands_to_the_ca_parts(secrets: dict[str, Secret], path: str, expected: list[str]) -> None:
-    assert parts(secrets, path) == expected
+    assert expand_path(secrets, path) == expected
 
 
 def test_ca_rotation_is_refused_during_an_intermediate_rotation() -> None:
     with pytest.raises(SecretsError, match=r"pki/ca: a rotation of pki/intermediate_certificate, .* is under way"):
-        parts(rotated(SITE, "pki/intermediate"), "pki/ca")
+        expand_path(rotated(SITE, "pki/intermediate"), "pki/ca")
 
 
 CA = {name: secret for name, secret in SITE.items() if name.startswith("pki/")}
@@ -232,20 +232,20 @@ def test_renewal_fails_without_a_root_key_or_with_invalid_next_values(
     secrets: dict[str, Secret], path: str, message: str
 ) -> None:
     with pytest.raises(SecretsError) as error:
-        renewed(secrets, parts(secrets, path), "lab", NOW)
+        new_values(secrets, expand_path(secrets, path), "lab", NOW)
     assert str(error.value).startswith(message)
 
 
 def test_lost_root_key_does_not_block_rotation_to_a_new_ca() -> None:
     secrets = SITE | {"pki/root_key": replace(SITE["pki/root_key"], current="gone")}
-    assert set(renewed(secrets, parts(secrets, "pki/ca"), "lab", NOW)) == set(PARTS["pki/ca"])
+    assert set(new_values(secrets, expand_path(secrets, "pki/ca"), "lab", NOW)) == set(PARTS["pki/ca"])
 
 
 def test_rotation_uses_an_external_ca_supplied_as_next() -> None:
     external_ca = {f"pki/{name}": secret.current for name, secret in generated().items()}
     secrets = {name: replace(secret, next=external_ca.get(name)) for name, secret in OFFLINE.items()}
-    names = parts(secrets, "pki/ca")
-    assert renewed(secrets, names, "lab", NOW) == {name: external_ca[name] for name in names}
+    names = expand_path(secrets, "pki/ca")
+    assert new_values(secrets, names, "lab", NOW) == {name: external_ca[name] for name in names}
 
 
 def external_ca(directory: Path, usage: str) -> dict[str, Secret]:
@@ -277,7 +277,7 @@ def test_external_ca_is_used_unchanged_and_signs_valid_certificates(tmp_path: Pa
     assert fill_authority(secrets, "lab", now) == []
     authority = authority_of(secrets)
     assert authority is not None
-    wanted = Wanted(("db1.lab.internal",), ("server",), timedelta(days=90))
+    wanted = CertificateSpec(("db1.lab.internal",), ("server",), timedelta(days=90))
     key = ec.generate_private_key(ec.SECP256R1())
     request = x509.CertificateSigningRequestBuilder().subject_name(x509.Name([])).sign(key, hashes.SHA256())
     chain = sign(request.public_bytes(Encoding.PEM).decode(), authority, wanted, now)

@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._rollout.plan im
     Site,
     plan,
 )
-from tests.surveys import FOLLOWER, LEADER, NOW, SERVICES, carriers, host
+from tests.surveys import FOLLOWER, LEADER, NOW, SERVICES, host, hosts_by_service
 
 ALL, UP = Request(everything=True), Report()
 
@@ -30,7 +30,7 @@ def site(**changes):
         "web2": host("b", nginx=UP),
         **changes,
     }
-    placed = carriers(survey)
+    placed = hosts_by_service(survey)
     return Site([SERVICES[name] for name in placed], placed, ["etcd", "redis"], survey, NOW)
 
 

@@ -110,9 +110,9 @@ def test_check_detects_and_locates_audit_log_tampering(
 
 
 def test_chain_id_is_the_hash_prefix_of_the_first_record() -> None:
-    records = evidence.readable(LINES)
-    assert evidence.chain_of(records) == records[0]["hash"][:16]
-    assert evidence.chain_of([]) == ""
+    records = evidence.valid_records(LINES)
+    assert evidence.chain_name(records) == records[0]["hash"][:16]
+    assert evidence.chain_name([]) == ""
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_chain_id_is_the_hash_prefix_of_the_first_record() -> None:
     ],
 )
 def test_statistics_are_stored_as_numbers_booleans_or_short_strings(raw: Any, stored: Any) -> None:
-    assert evidence.figures({"figure": raw, "unknown": None}) == {"figure": stored}
+    assert evidence.normalize_metrics({"figure": raw, "unknown": None}) == {"figure": stored}
 
 
 @pytest.mark.parametrize(
@@ -143,18 +143,18 @@ def test_statistics_are_stored_as_numbers_booleans_or_short_strings(raw: Any, st
     ],
 )
 def test_secrets_are_redacted(value: Any, redacted: Any) -> None:
-    assert evidence.conceal(value, ["s3cret-value!", "-----BEGIN-----\nAAAABBBBCCCC\n", "short"]) == redacted
+    assert evidence.redact(value, ["s3cret-value!", "-----BEGIN-----\nAAAABBBBCCCC\n", "short"]) == redacted
 
 
 def test_secrets_registered_with_ansible_are_redacted() -> None:
     secrets = pytest.importorskip("ansible.module_utils.secrets", reason="ansible-core 2.22 has it first")
     secrets.register_secret("a-password-of-a-user")
-    assert evidence.conceal({"a1": "refused: a-password-of-a-user"}, []) == {"a1": "refused: ********"}
+    assert evidence.redact({"a1": "refused: a-password-of-a-user"}, []) == {"a1": "refused: ********"}
 
 
 def test_failure_reason_groups_hosts_and_is_truncated() -> None:
     assert evidence.reason({"b1": "disk\nis full", "a1": "disk is full", "c1": "no"}) == "a1, b1: disk is full; c1: no"
-    assert len(evidence.reason({"a1": "x" * 600})) == evidence.TEXT
+    assert len(evidence.reason({"a1": "x" * 600})) == evidence.MAX_REASON_LENGTH
 
 
 @pytest.mark.parametrize(
@@ -170,7 +170,7 @@ def test_failure_reason_groups_hosts_and_is_truncated() -> None:
     ],
 )
 def test_ci_job_url_is_read_from_the_environment(environment: dict[str, str], job: str) -> None:
-    assert evidence.job(environment) == job
+    assert evidence.ci_job_url(environment) == job
 
 
 def test_duration_is_measured_from_the_start_of_the_same_operation() -> None:

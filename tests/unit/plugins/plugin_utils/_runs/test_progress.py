@@ -106,7 +106,7 @@ def test_tally_sums_statistics_per_service_and_in_total() -> None:
     tally.enter("never ran", 104.0, 2.0)
     tally.close(105.0, 2.25, failed={"a"}, unreachable={"b"})
 
-    assert tally.figures() == {
+    assert tally.statistics() == {
         "seconds": 5.0,
         "processor": 2.25,
         "services": {
@@ -139,4 +139,4 @@ def test_elapsed_time_is_formatted_as_minutes_and_seconds(seconds: float, text: 
     ("text", "columns", "expected"), [("short", 80, "short"), ("0123456789", 10, "012345..."), ("0123456789", 2, "...")]
 )
 def test_text_is_truncated_to_the_column_width(text: str, columns: int, expected: str) -> None:
-    assert progress.fitted(text, columns) == expected
+    assert progress.truncate(text, columns) == expected

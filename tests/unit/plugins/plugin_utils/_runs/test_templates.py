@@ -31,7 +31,7 @@ def compiled(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[s
         return original_compile(self, source, *args, **options)
 
     monkeypatch.setattr(AnsibleEnvironment, "compile", compile_)
-    templates.keep(tmp_path)
+    templates.enable_bytecode_cache(tmp_path)
     yield sources
 
 
@@ -66,7 +66,7 @@ def test_unwritable_cache_directory_disables_the_cache(tmp_path: Path, monkeypat
     before = AnsibleEnvironment.compile
     monkeypatch.setattr(AnsibleEnvironment, "compile", before)
     (tmp_path / ".cache").write_text("a file")
-    templates.keep(tmp_path)
+    templates.enable_bytecode_cache(tmp_path)
     assert AnsibleEnvironment.compile is before
 
 
@@ -75,6 +75,6 @@ def test_preloading_filters_and_tests_does_not_change_their_results() -> None:
         "{{ [3, 1] | sort | length }} {{ '2.1' is version('2.0', '>') }} {{ 4 is even }} {{ [[5]] | flatten | first }}"
     )
     before = rendered(text, ROLE)
-    templates.know(loader.filter_loader, "bool", [])
-    templates.know(loader.test_loader, "version", [])
+    templates.preload_plugins(loader.filter_loader, "bool", [])
+    templates.preload_plugins(loader.test_loader, "version", [])
     assert rendered(text, ROLE) == before == "2 True True 5"

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.importing import check, parse, take_in
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.importing import check, merge_values, parse
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     Journal,
     Policy,
@@ -148,7 +148,7 @@ def test_import_adds_new_secrets_and_replaces_changed_ones() -> None:
     same = Secret(current="same", created="x", policy=Policy())
     secrets = {"same": same, "other": Secret(current="old", created="x", slot="b"), "left": same}
     values = {"new": "one", "same": "same", "other": "two"}
-    assert take_in(secrets, "shop", values, policies, NOW) == (["shop/new"], ["shop/other"])
+    assert merge_values(secrets, "shop", values, policies, NOW) == (["shop/new"], ["shop/other"])
     stamp = "2026-11-21T09:00:00Z"
     assert secrets == {
         "new": Secret(current="one", created=stamp, policy=Policy(length=40)),
@@ -162,4 +162,4 @@ def test_import_refuses_a_secret_with_a_rotation_in_progress() -> None:
     journal = Journal("1", "added", "x", "x", "ci3:4711", "x", 7)
     secrets = {"app": Secret(current="old", next="new", created="x", journal=journal)}
     with pytest.raises(SecretsError, match=r"shop/app: its rotation is under way \('added' done\); finish or abort it"):
-        take_in(secrets, "shop", {"app": "other"}, {"shop/app": Policy()}, NOW)
+        merge_values(secrets, "shop", {"app": "other"}, {"shop/app": Policy()}, NOW)

@@ -101,10 +101,10 @@ def test_ssh_public_key_rejects_a_password() -> None:
 @pytest.mark.parametrize("kind", ["ec_key", "ca"])
 def test_pem_keys_are_unique_and_placeholders_stable_within_a_run(kind: str) -> None:
     policy = Policy(kind=kind)
-    assert len({authority.public_part(generate(policy)) for _ in range(5)}) == 5
-    first, second = (authority.public_part(placeholder("kubernetes/ca", policy)) for _ in range(2))
+    assert len({authority.public_key_pem(generate(policy)) for _ in range(5)}) == 5
+    first, second = (authority.public_key_pem(placeholder("kubernetes/ca", policy)) for _ in range(2))
     assert first == second
-    assert first != authority.public_part(placeholder("kubernetes/etcd_ca", policy))
+    assert first != authority.public_key_pem(placeholder("kubernetes/etcd_ca", policy))
 
 
 def test_generated_service_ca_is_self_signed_with_a_unique_subject() -> None:

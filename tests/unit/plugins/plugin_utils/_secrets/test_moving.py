@@ -23,7 +23,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     SecretsError,
     Store,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.moving import Plan, carry, content, plan
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.moving import Plan, content, migrate, plan
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_kv import VaultKV
 from tests.kv import store as kv_store
@@ -58,7 +58,7 @@ def fill(store: Store, secrets: dict[str, dict[str, Secret]]) -> None:
 
 def move(source: Store, target: Store, *, replace: bool = False, remove: bool = False) -> Plan:
     planned = plan(content(source), content(target), NOW, lambda _: False, replace=replace)
-    carry(source, target, planned, remove=remove)
+    migrate(source, target, planned, remove=remove)
     return planned
 
 
@@ -105,7 +105,7 @@ def test_failed_verification_leaves_the_source_intact(tmp_path: Path) -> None:
     source, target = files(tmp_path / "one"), files(tmp_path / "two")
     fill(source, ALL)
     with pytest.raises(SecretsError, match="etcd, postgresql, shop: differs after it was copied"):
-        carry(source, MisdirectedFiles(target.directory, target.passwords), Plan(copy=sorted(ALL)), remove=True)
+        migrate(source, MisdirectedFiles(target.directory, target.passwords), Plan(copy=sorted(ALL)), remove=True)
     assert content(source) == ALL
 
 
@@ -152,5 +152,5 @@ def test_server_outage_during_a_move_leaves_the_source_intact(server: FakeKV, tm
             return super().transaction(owner)
 
     with pytest.raises(SecretsError, match="the server does not answer"):
-        carry(source, FailingKV(target.settings, target.environment), planned, remove=True)
+        migrate(source, FailingKV(target.settings, target.environment), planned, remove=True)
     assert content(source) == ALL

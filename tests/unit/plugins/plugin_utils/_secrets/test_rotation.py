@@ -16,17 +16,17 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotatio
     Run,
     abort,
     accounts,
+    acquire_lease,
     begin,
     close,
     credential,
-    due,
     enter,
     finish,
+    is_due,
     next_rotation,
     passwords,
     remaining,
-    selected,
-    take,
+    select_secrets,
 )
 
 NOW = datetime(2026, 11, 21, 9, 0, tzinfo=UTC)
@@ -154,7 +154,7 @@ def test_second_run_is_refused_while_the_first_holds_the_lease() -> None:
     ],
 )
 def test_takeover_of_a_rotation_fences_the_previous_run(run: Run) -> None:
-    taken = take(PATH, BEGUN, run)
+    taken = acquire_lease(PATH, BEGUN, run)
     assert taken.journal is not None
     assert BEGUN.journal is not None
     assert taken.journal.controller == OTHER.controller
@@ -201,12 +201,12 @@ def test_repr_hides_secret_values_during_a_rotation() -> None:
 def test_rotatable_secret_is_due_once_its_lifetime_has_elapsed(
     policy: Policy | None, created: str, expected: bool
 ) -> None:
-    assert due(Secret("x", created, policy=policy), NOW) is expected
+    assert is_due(Secret("x", created, policy=policy), NOW) is expected
 
 
 def test_secret_with_a_rotation_in_progress_is_due() -> None:
     fresh = replace(BEGUN, created="2026-11-21T08:00:00Z")
-    assert due(fresh, NOW)
+    assert is_due(fresh, NOW)
     assert next_rotation(replace(fresh, policy=Policy(lifetime="1d"))) == datetime(2026, 11, 22, 8, tzinfo=UTC)
 
 
@@ -223,15 +223,15 @@ SERVED = {"a/one"}
 
 
 def test_selection_returns_due_or_named_secrets_and_rejects_others() -> None:
-    assert list(selected(SECRETS, [], NOW, SERVED, only_due=True)) == ["a/old"]
-    assert list(selected(SECRETS, ["a/fresh", "a/old", "a/fresh"], NOW, SERVED)) == ["a/fresh", "a/old"]
+    assert list(select_secrets(SECRETS, [], NOW, SERVED, only_due=True)) == ["a/old"]
+    assert list(select_secrets(SECRETS, ["a/fresh", "a/old", "a/fresh"], NOW, SERVED)) == ["a/fresh", "a/old"]
     with pytest.raises(SecretsError, match=r"a/nothing: is no secret of this site; .* rotated: a/fresh, a/old, a/one"):
-        selected(SECRETS, ["a/nothing"], NOW, SERVED)
-    assert list(selected(SECRETS, ["a/one"], NOW, SERVED)) == ["a/one"]
+        select_secrets(SECRETS, ["a/nothing"], NOW, SERVED)
+    assert list(select_secrets(SECRETS, ["a/one"], NOW, SERVED)) == ["a/one"]
     with pytest.raises(SecretsError, match=r"b/one: its service knows one value at a time .* none of the house's"):
-        selected(SECRETS, ["b/one"], NOW, SERVED)
+        select_secrets(SECRETS, ["b/one"], NOW, SERVED)
     with pytest.raises(SecretsError, match="a/never: is never rotated"):
-        selected(SECRETS, ["a/never"], NOW, SERVED)
+        select_secrets(SECRETS, ["a/never"], NOW, SERVED)
 
 
 def test_begin_rejects_a_secret_that_is_never_rotated() -> None:

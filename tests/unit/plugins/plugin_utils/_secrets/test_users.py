@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret, SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import accounts, judged
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import accounts, validate_user
 
 KEYS = ("secret", "roles")
 
@@ -29,7 +29,7 @@ KEYS = ("secret", "roles")
 )
 def test_invalid_user_declaration_is_rejected(declaration: Any, reason: str) -> None:
     with pytest.raises(SecretsError, match=reason):
-        judged("mq.shop", declaration, KEYS)
+        validate_user("mq.shop", declaration, KEYS)
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     ssh_private_key,
     ssh_public_key,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.backup import Keys, repositories, trials
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.backup import Keys, login_checks, repositories
 
 OLD, NEW, STORE, STORE_NEW = (ssh_private_key(bytes([number]) * 32) for number in range(4))
 HOSTS = [{"name": "backup-a1", "address": "10.77.1.51"}, {"name": "backup-b1", "address": "10.77.2.51"}]
@@ -43,7 +43,7 @@ def test_each_rotation_phase_tests_the_expected_ssh_logins(  # noqa: PLR0917
     accepted: tuple[str, list[str]] | None,
     refused: tuple[str, list[str]] | None,
 ) -> None:
-    logins = trials(Keys("etcd", client, server, paths), phase, HOSTS, 2222)
+    logins = login_checks(Keys("etcd", client, server, paths), phase, HOSTS, 2222)
     for state, expected in (("accepted", accepted), ("refused", refused)):
         assert [(login["address"], login["user"]) for login in logins[state]] == (
             [("10.77.1.51", "backup-etcd"), ("10.77.2.51", "backup-etcd")] if expected else []

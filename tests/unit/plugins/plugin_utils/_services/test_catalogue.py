@@ -503,12 +503,14 @@ def test_unknown_service_or_port_is_rejected_with_a_suggestion(
 def test_overrides_of_unknown_services_or_ports_are_reported(
     catalogue: Catalogue, overrides: dict[str, dict[str, int]], keys: list[str]
 ) -> None:
-    assert [problem.key for problem in catalogue.judge_ports(overrides, "site.yml", "ports")] == keys
+    assert [problem.key for problem in catalogue.validate_port_overrides(overrides, "site.yml", "ports")] == keys
 
 
 def test_fixed_ports_cannot_be_overridden() -> None:
     overrides = {"kubernetes": {"api": 7000, "etcd_client": 12379, "etcd_peer": 2380}, "keepalived": {"vrrp": 113}}
-    messages = [str(problem) for problem in services_catalogue.load().judge_ports(overrides, "site.yml", "ports")]
+    messages = [
+        str(problem) for problem in services_catalogue.load().validate_port_overrides(overrides, "site.yml", "ports")
+    ]
     assert messages == [
         "site.yml: ports.kubernetes.etcd_client (12379): kubernetes listens on 2379 and nowhere else; take it out; "
         "where another service needs this port, move that one",
@@ -529,13 +531,13 @@ def test_fixed_ports_cannot_be_overridden() -> None:
 def test_port_conflicts_are_detected_after_overrides(
     catalogue: Catalogue, overrides: dict[str, dict[str, int]], clashes: list[str]
 ) -> None:
-    assert catalogue.clashes(catalogue.services.values(), overrides) == clashes
+    assert catalogue.port_conflicts(catalogue.services.values(), overrides) == clashes
 
 
 def test_udp_and_tcp_may_share_a_port_number(describe: Describe) -> None:
     dns = BASE | {"ports": {"queries": {"number": 53, "protocol": "udp"}, "transfers": {"number": 53}}}
     catalogue = services_catalogue.load([describe({"dns": dns})])
-    assert catalogue.clashes(catalogue.services.values(), {}) == []
+    assert catalogue.port_conflicts(catalogue.services.values(), {}) == []
 
 
 @pytest.mark.parametrize(
@@ -545,7 +547,7 @@ def test_udp_and_tcp_may_share_a_port_number(describe: Describe) -> None:
 def test_placed_returns_group_services_and_site_wide_services(
     catalogue: Catalogue, groups: list[str], names: list[str]
 ) -> None:
-    assert [service.name for service in catalogue.placed(groups)] == names
+    assert [service.name for service in catalogue.site_services(groups)] == names
 
 
 @pytest.mark.parametrize(("site", "included"), [({"etcd", "backup"}, True), ({"backup"}, False), (set(), False)])
@@ -554,4 +556,4 @@ def test_conditional_site_wide_service_requires_its_companion(
 ) -> None:
     sender = BASE | {"everywhere": ["etcd"], "ports": {}}
     catalogue = services_catalogue.load([describe({"base": BASE, "etcd": ETCD, "sender": sender})])
-    assert [service.name for service in catalogue.carried((), site)] == ["base", *["sender"][: int(included)]]
+    assert [service.name for service in catalogue.host_services((), site)] == ["base", *["sender"][: int(included)]]

@@ -8,8 +8,8 @@ from __future__ import annotations
 import shlex
 from dataclasses import asdict
 
-from ansible_collections.holdfast.platform.plugins.module_utils._copies import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._copies.repository import Backup, Repository
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Backup, Repository
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, connection
 
 
@@ -37,7 +37,7 @@ def test_service_with_only_unreachable_members_is_listed_with_the_error():
 def test_a_restore_to_a_listed_time_selects_that_backup():
     times = {"aa": 60.5, "bb": 120.0}
     (found,) = merged(db1=[Repository("s1", "c", [Backup(*pair) for pair in times.items()])])
-    backups = [restic.Copy("s1", *pair) for pair in times.items()]
+    backups = [restic.StoredBackup("s1", *pair) for pair in times.items()]
     assert [restic.choose(backups, entry["time"]).id for entry in found["backups"]] == ["bb", "aa"]
 
 

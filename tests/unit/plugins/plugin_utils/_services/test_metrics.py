@@ -58,7 +58,7 @@ def test_scrape_jobs_are_built_for_metrics_endpoints_with_hosts(
     file.parent.mkdir(parents=True)
     file.write_text(yaml.safe_dump(descriptor | ({"metrics": metrics} if metrics else {})), encoding="utf-8")
     catalogue = services_catalogue.load([tmp_path])
-    placed = catalogue.placed(["shop"])
+    placed = catalogue.site_services(["shop"])
     assert services_metrics.jobs(catalogue, placed, {"shop": HOSTS}.__getitem__, overrides) == jobs
     assert services_metrics.jobs(catalogue, placed, lambda _: [], overrides) == []
 
@@ -70,8 +70,8 @@ def test_alert_rules_come_only_from_placed_services(tmp_path: Path) -> None:
         file.write_text("{tier: app, kind: stateless, verbs: [main]}", encoding="utf-8")
     (tmp_path / "shop/meta/alerts.yml").write_text("groups: [{name: shop, rules: []}]", encoding="utf-8")
     catalogue = services_catalogue.load([tmp_path])
-    assert services_metrics.rules(catalogue.placed(["shop", "till"])) == [{"name": "shop", "rules": []}]
-    assert services_metrics.rules(catalogue.placed(["till"])) == []
+    assert services_metrics.rules(catalogue.site_services(["shop", "till"])) == [{"name": "shop", "rules": []}]
+    assert services_metrics.rules(catalogue.site_services(["till"])) == []
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_supported_rule_file_formats_are_loaded(tmp_path: Path, name: str, text:
     (tmp_path / "shop/meta").mkdir(parents=True)
     (tmp_path / "shop/meta/service.yml").write_text("{tier: app, kind: stateless, verbs: [main]}", encoding="utf-8")
     (tmp_path / "shop/meta" / name).write_text(text, encoding="utf-8")
-    assert services_metrics.rules(services_catalogue.load([tmp_path]).placed(["shop"])) == groups
+    assert services_metrics.rules(services_catalogue.load([tmp_path]).site_services(["shop"])) == groups
 
 
 def test_prometheus_is_deployed_last() -> None:

@@ -14,7 +14,7 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import plays as services_plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import CatalogueError
-from tests.roles import shown
+from tests.roles import evaluate_in_role
 
 CATALOGUE = catalogue.load()
 
@@ -69,7 +69,7 @@ def test_removal_skips_clusters_that_do_not_contain_the_host(tmp_path: Path) -> 
     hosts = {group: {"hosts": {f"{group}1": None}} for group in ("etcd", "redis", "kubernetes")}
     plays = yaml.safe_load(services_plays.text("remove", CATALOGUE, groups=hosts))
     skip_conditions = {play["name"]: f"{{{{ {play['tasks'][0]['when']} }}}}" for play in plays}
-    skipped = shown(tmp_path, "base", {"all": {"children": hosts}}, skip_conditions, remove_host="redis1")
+    skipped = evaluate_in_role(tmp_path, "base", {"all": {"children": hosts}}, skip_conditions, remove_host="redis1")
     assert skipped == {"Redis": False, "Kubernetes control planes": True, "Etcd": True}
 
 

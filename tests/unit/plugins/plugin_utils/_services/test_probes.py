@@ -27,7 +27,7 @@ def probes(tmp_path: Path, shop: dict[str, Any], zones: str = "ab", address: str
         file.write_text(yaml.safe_dump(common | extra), encoding="utf-8")
     catalogue = services_catalogue.load([tmp_path])
     hosts = {"shop": [{"name": "s", "address": address, "zone": "a"}], "watch": [PROBERS[zone] for zone in zones]}
-    placed = catalogue.placed(["shop", "watch"])
+    placed = catalogue.site_services(["shop", "watch"])
     return services_probes.probes(catalogue, placed, hosts.__getitem__, {"watch": {"web": 9115}})
 
 

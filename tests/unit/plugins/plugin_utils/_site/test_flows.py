@@ -188,11 +188,11 @@ SSH = Inbound("base", "ssh", 22, "tcp", ("10.0.9.6", "192.0.2.0/24"))
 def test_inbound_flows_follow_host_groups_and_port_overrides(
     catalogue: Catalogue, groups: list[str], overrides: dict[str, dict[str, int]], flows: list[Inbound]
 ) -> None:
-    assert site_flows.inbound(catalogue, PEERS, catalogue.placed(groups), overrides) == flows
+    assert site_flows.inbound(catalogue, PEERS, catalogue.site_services(groups), overrides) == flows
 
 
 def test_inbound_flows_are_listed_in_service_start_order(catalogue: Catalogue) -> None:
-    found = site_flows.inbound(catalogue, PEERS, catalogue.placed(["alerts", "etcd", "time"]), {})
+    found = site_flows.inbound(catalogue, PEERS, catalogue.site_services(["alerts", "etcd", "time"]), {})
     assert list(dict.fromkeys(flow.service for flow in found)) == ["base", "etcd", "alerts", "time"]
 
 
@@ -208,5 +208,5 @@ def test_inbound_rejects_conflicting_or_unknown_port_overrides(
     catalogue: Catalogue, overrides: dict[str, dict[str, int]], message: str
 ) -> None:
     with pytest.raises(CatalogueError) as caught:
-        site_flows.inbound(catalogue, PEERS, catalogue.placed(["etcd"]), overrides)
+        site_flows.inbound(catalogue, PEERS, catalogue.site_services(["etcd"]), overrides)
     assert message in str(caught.value)

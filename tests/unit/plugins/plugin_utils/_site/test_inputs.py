@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Coercion and validation of user variables. tests/unit/house runs the specs of all roles through the same code."""
+"""Coercion and validation of user variables. tests/unit/conventions runs the specs of all roles through the same code."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from ansible.parsing.dataloader import DataLoader
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import variable_files
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import (
-    arrange,
+    coerce,
+    coerce_variables,
     listed,
     option_of,
-    shaped,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, InvalidValueError
 
 SWITCH = {"type": "str", "choices": ["quorum", "on", "off"]}
 FLOWS = {"type": "list", "elements": "dict", "options": {"port": {"type": "int"}, "sources": {"type": "list"}}}
@@ -65,16 +65,16 @@ FLOWS = {"type": "list", "elements": "dict", "options": {"port": {"type": "int"}
         ("[{port: '80', sources: 10.0.0.1, x: no}]", FLOWS, [{"port": 80, "sources": ["10.0.0.1"], "x": False}]),
         ("'{{ x }}'", {"type": "bool"}, "{{ x }}"),  # evaluated at run time
         ("'{{ x }}'", FLOWS, "{{ x }}"),
-        ("['{{ x }}', b]", {"type": "list", "elements": "int", "no_log": True}, UnfitError),
+        ("['{{ x }}', b]", {"type": "list", "elements": "int", "no_log": True}, InvalidValueError),
     ],
 )
 def test_value_is_coerced_to_the_option_type(yaml_text: str, option: dict[str, Any], value: Any) -> None:
     parsed = yaml.safe_load(yaml_text)
-    if value is UnfitError:
-        with pytest.raises(UnfitError):
-            shaped(parsed, option, "x")
+    if value is InvalidValueError:
+        with pytest.raises(InvalidValueError):
+            coerce(parsed, option, "x")
     else:
-        result = shaped(parsed, option, "x")
+        result = coerce(parsed, option, "x")
         assert (result, result is value or isinstance(result, type(value))) == (value, True)
 
 
@@ -106,7 +106,7 @@ def test_value_is_coerced_to_the_option_type(yaml_text: str, option: dict[str, A
 )
 def test_invalid_value_is_reported_without_leaking_secrets(variable: str, value: Any, message: str) -> None:
     variables = {variable: value}
-    [problem] = arrange(variables, "all.yml")
+    [problem] = coerce_variables(variables, "all.yml")
     assert message in str(problem)
     assert "hunter2" not in str(problem)
     assert variables == {variable: value}
@@ -138,7 +138,7 @@ def test_invalid_value_is_reported_without_leaking_secrets(variable: str, value:
 )
 def test_entries_of_a_mapping_are_coerced_or_reported(variable: str, entry: str, result: Any) -> None:
     variables = {variable: {"x": yaml.safe_load(entry)}}
-    problems = [str(problem) for problem in arrange(variables, "all.yml")]
+    problems = [str(problem) for problem in coerce_variables(variables, "all.yml")]
     if problems:
         assert isinstance(result, str)
         assert problems[0].startswith(f"all.yml: {result}")
@@ -148,9 +148,9 @@ def test_entries_of_a_mapping_are_coerced_or_reported(variable: str, entry: str,
 
 def test_non_role_variables_are_unchanged_and_reserved_ones_reported() -> None:
     variables = {"kubernetes_x": "no", "app": "a,b", "zone": "a", 5: "no", "_": 1}
-    assert list(arrange(variables, "all.yml")) == []
+    assert list(coerce_variables(variables, "all.yml")) == []
     assert variables == {"kubernetes_x": "no", "app": "a,b", "zone": "a", 5: "no", "_": 1}
-    assert [problem.key for problem in arrange(variables, "all.yml", own={"zone"})] == ["zone"]
+    assert [problem.key for problem in coerce_variables(variables, "all.yml", own={"zone"})] == ["zone"]
 
 
 @pytest.mark.parametrize(
@@ -171,7 +171,7 @@ def test_listed_converts_a_value_to_a_list(value: Any, items: list[Any]) -> None
 
 
 def test_datetime_is_coerced_to_a_string() -> None:
-    assert shaped(datetime(2026, 11, 21, 14, 3), {"type": "str"}, "x") == "2026-11-21 14:03:00"  # noqa: DTZ001
+    assert coerce(datetime(2026, 11, 21, 14, 3), {"type": "str"}, "x") == "2026-11-21 14:03:00"  # noqa: DTZ001
 
 
 @pytest.mark.parametrize(

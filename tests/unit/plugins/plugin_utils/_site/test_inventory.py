@@ -117,7 +117,7 @@ def test_site_file_provides_hosts_tiers_and_settings(load_inventory: LoadInvento
     assert list(inventory.tier("edge")) == []
     assert inventory.admin() == ["192.0.2.0/24"]
     assert inventory.overrides() == {"etcd": {"client": 10001}}
-    everywhere = {name for name, service in catalogue.services.items() if service.spreads({"etcd"})}
+    everywhere = {name for name, service in catalogue.services.items() if service.runs_on_all_hosts({"etcd"})}
     assert set(inventory.groups_of_host()) == {*everywhere, "etcd", "pool_data", "tier_data", "zone_a"}
 
 
@@ -126,8 +126,8 @@ def test_holders_are_the_hosts_with_a_credentials_file_for_the_secret(load_inven
     inventory = load_inventory(
         ORDINARY_INVENTORY.replace("zone: b}", f"zone: b, {files.removeprefix('vars: {')}"), "db1"
     )
-    assert inventory.holders(["redis/shop"]) == ["10.0.2.11"]
-    assert inventory.holders(["redis/other"]) == inventory.holders([]) == []
+    assert inventory.credential_holders(["redis/shop"]) == ["10.0.2.11"]
+    assert inventory.credential_holders(["redis/other"]) == inventory.credential_holders([]) == []
 
 
 def test_service_setting_is_read_from_the_hosts_of_the_service(load_inventory: LoadInventory) -> None:

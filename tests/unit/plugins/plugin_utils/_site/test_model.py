@@ -18,7 +18,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import model
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.model import SiteError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import structure
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import schema_problems
 
 SERVICES = """
 base: {kind: stateless, everywhere: true, ports: {ssh: {number: 22}}, verbs: [main]}
@@ -489,5 +489,5 @@ ENTRY: dict[str, Any] = {"name": "db1", "zone": "a", "address": "172.22.0.11"}
 def test_host_entry_fast_path_agrees_with_the_schema(entry: Any) -> None:
     document = site()
     document["pools"] = {"data": {"tier": "data", "hosts": [copy.deepcopy(entry)]}}
-    rejected = bool(structure(document, "site", "site.yml"))
-    assert rejected is not model._plain(entry)
+    rejected = bool(schema_problems(document, "site", "site.yml"))
+    assert rejected is not model._is_simple_host(entry)

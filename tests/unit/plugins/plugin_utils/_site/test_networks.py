@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.filter.by_family import by_family
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, model, networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ def test_addresses_netmasks_and_ranges_are_normalized(text, result):
     ],
 )
 def test_invalid_address_network_or_range_is_rejected(text):
-    with pytest.raises(UnfitError):
+    with pytest.raises(InvalidValueError):
         networks.parse(text, "x")
 
 
@@ -64,7 +64,7 @@ def test_site_networks_are_normalized_to_cidr_notation():
     assert (site.network, site.zones) == ("10.20.0.0/16", {"a": {"app": "10.20.1.0/24"}})
     assert site.admin == ("10.1.0.0/16", "10.2.0.2/31", "10.3.0.1")
     variables = {"site_pod_network": "10.244.0.0/255.255.0.0", "site_clients": ["10.4.0.0/255.255.0.0"]}
-    assert not list(inputs.arrange(variables, "all.yml"))
+    assert not list(inputs.coerce_variables(variables, "all.yml"))
     assert variables == {"site_pod_network": "10.244.0.0/16", "site_clients": ["10.4.0.0/16"]}
 
 

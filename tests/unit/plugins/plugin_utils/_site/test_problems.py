@@ -13,10 +13,10 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
-    joined,
+    format_path,
+    format_value,
     nearest,
     read,
-    shown,
 )
 
 
@@ -30,7 +30,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
     ],
 )
 def test_key_path_is_joined_with_dots_and_indexes(path: list[str | int], text: str) -> None:
-    assert joined(path) == text
+    assert format_path(path) == text
 
 
 @pytest.mark.parametrize(
@@ -52,7 +52,7 @@ def test_nearest_suggests_a_close_match_and_lists_known_names(word: Any, known: 
     [("a", '"a"'), (["é"], '["é"]'), (True, "true"), (Path("x"), '"x"'), ("y" * 100, '"' + "y" * 56 + "...")],
 )
 def test_value_is_shown_as_json_and_truncated(value: Any, text: str) -> None:
-    assert shown(value) == text
+    assert format_value(value) == text
 
 
 @pytest.mark.parametrize(

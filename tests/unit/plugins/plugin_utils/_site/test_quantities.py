@@ -11,7 +11,7 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.holdfast.platform.plugins.filter.typed import typed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import UnfitError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.quantities import converted
 
 HEAP = {"type": "size", "unit": "MiB", "min": "128MiB", "max": "64GiB"}
@@ -64,7 +64,7 @@ def test_size_or_duration_is_converted_to_the_declared_form(declaration, value, 
     ],
 )
 def test_invalid_quantity_is_rejected_with_a_reason(declaration, value, reason):
-    with pytest.raises(UnfitError) as caught:
+    with pytest.raises(InvalidValueError) as caught:
         converted(value, declaration, "x")
     assert caught.value.args[:3] == ("x", value, reason)
 
@@ -74,9 +74,9 @@ def test_a_retention_map_keeps_its_defaults_and_refuses_unknown_keys(variable):
     assert typed({"daily": "30"}, variable) == {"hourly": 24, "daily": 30, "weekly": 4, "monthly": 12}
     with pytest.raises(AnsibleFilterError, match=f"{variable}.hours: unknown key; did you mean 'hourly'"):
         typed({"hours": 24}, variable)
-    [problem] = inputs.arrange({variable: {"days": "{{ days }}"}}, "all.yml")
+    [problem] = inputs.coerce_variables({variable: {"days": "{{ days }}"}}, "all.yml")
     assert str(problem).startswith(f"all.yml: {variable}.days: unknown key")
-    assert not list(inputs.arrange({variable: {"daily": "{{ days }}"}}, "all.yml"))
+    assert not list(inputs.coerce_variables({variable: {"daily": "{{ days }}"}}, "all.yml"))
 
 
 @pytest.mark.parametrize(
@@ -88,11 +88,11 @@ def test_descriptors_name_variables_of_their_role(variable):
 
 def test_integer_option_accepts_a_value_with_a_unit():
     variables = {"etcd_quota_backend_bytes": "8GiB", "postgresql_backup_days": "2w", "redis_down_after": "5s"}
-    assert not list(inputs.arrange(variables, "all.yml"))
+    assert not list(inputs.coerce_variables(variables, "all.yml"))
     assert list(variables.values()) == [8 * 1024**3, 14, 5000]
 
 
 @pytest.mark.parametrize("variable", ["redis_maxmemory", "backup_store_quota", "postgresql_backup_limit"])
 def test_tiny_size_limit_that_would_delete_data_is_rejected(variable):
-    [problem] = inputs.arrange({variable: 8}, "all.yml")
+    [problem] = inputs.coerce_variables({variable: 8}, "all.yml")
     assert str(problem) == f"all.yml: {variable} (8): too small (a number without a unit is in B); the minimum is 1MiB"

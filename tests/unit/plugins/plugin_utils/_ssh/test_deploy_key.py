@@ -8,7 +8,11 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, ssh_private_key
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key import DeployKeyError, judge, write
+from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key import (
+    DeployKeyError,
+    was_key_accepted,
+    write,
+)
 
 OLD, NEW, OTHER = (ssh_private_key(bytes([number]) * 32) for number in range(3))
 
@@ -51,7 +55,7 @@ ANOTHER = OFFERED + "debug1: Server accepts key: /root/.ssh/id_rsa RSA SHA256:y\
     ],
 )
 def test_key_acceptance_is_read_from_ssh_debug_output(status: int, output: str, accepted: bool) -> None:
-    assert judge("/tmp/k", status, output) is accepted
+    assert was_key_accepted("/tmp/k", status, output) is accepted
 
 
 @pytest.mark.parametrize(
@@ -64,4 +68,4 @@ def test_key_acceptance_is_read_from_ssh_debug_output(status: int, output: str, 
 )
 def test_inconclusive_ssh_login_raises_an_error(status: int, output: str) -> None:
     with pytest.raises(DeployKeyError, match="ssh ended with 255 and said"):
-        judge("/tmp/k", status, output)
+        was_key_accepted("/tmp/k", status, output)

@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.jumps import effective, named, way
+from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.jumps import candidate_hosts, resolve_hops
+from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.jumps import effective_config as effective
 
 
 @pytest.mark.parametrize(
@@ -27,7 +28,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.jumps impor
     ],
 )
 def test_jump_hosts_are_parsed_from_ssh_arguments(text: str, hosts: set[str]) -> None:
-    assert named(text) & {"bastion", "10.0.0.1", "fd00::1"} == hosts
+    assert candidate_hosts(text) & {"bastion", "10.0.0.1", "fd00::1"} == hosts
 
 
 CONFIG = """
@@ -47,6 +48,6 @@ def test_chained_jump_hosts_are_resolved_from_ssh_config(tmp_path: Path) -> None
     def effective_config(argv: list[str]) -> str:
         return effective([argv[0], "-F", str(config), *argv[1:]])
 
-    jump_hosts = way([["ssh", "inner"], ["ssh", "other"]], effective_config)
+    jump_hosts = resolve_hops([["ssh", "inner"], ["ssh", "other"]], effective_config)
     assert {"gate", "10.0.1.11", "outer.example.org"} <= jump_hosts
     assert not {"inner", "10.0.2.11", "other"} & jump_hosts

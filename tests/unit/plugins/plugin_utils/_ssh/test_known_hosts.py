@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.known_hosts import (
-    forget,
-    forgotten,
-    learn,
-    learned,
+    add_keys,
+    missing_entries,
+    remove_obsolete_keys,
+    without_obsolete_keys,
 )
 
 OLD, NEW, RSA, OTHER = "ssh-ed25519 OLD", "ssh-ed25519 NEW", "ssh-rsa RSA", "ssh-ed25519 OTHER"
@@ -36,28 +36,28 @@ BOTH = [OLD, NEW, RSA]
     ],
 )
 def test_new_key_is_added_for_names_that_have_the_old_key(text: str, expected: str) -> None:
-    assert learned(text, BOTH) == expected
-    assert learned(text + expected, BOTH) == ""
+    assert missing_entries(text, BOTH) == expected
+    assert missing_entries(text + expected, BOTH) == ""
 
 
 def test_only_the_superseded_key_is_removed() -> None:
     text = f"# mine\na {OLD}\nb {OTHER}\na {RSA}\nc {OLD}\n@revoked a {OLD}\na {NEW} comment\nz {OTHER}"
-    assert forgotten(text, [NEW]) == text.replace(f"\na {OLD}", "", 1)
-    assert forgotten("", [NEW]) == ""
+    assert without_obsolete_keys(text, [NEW]) == text.replace(f"\na {OLD}", "", 1)
+    assert without_obsolete_keys("", [NEW]) == ""
 
 
 def test_known_hosts_updates_keep_the_mode_and_write_complete_lines(tmp_path: Path) -> None:
     file = tmp_path / "known_hosts"
     file.write_text(f"a {OLD}")
     file.chmod(0o640)
-    assert learn(file, BOTH, check=True)
+    assert add_keys(file, BOTH, check=True)
     assert file.read_text() == f"a {OLD}"
-    assert learn(file, BOTH, check=False)
+    assert add_keys(file, BOTH, check=False)
     assert file.read_text() == f"a {OLD}\na {NEW}\n"
-    assert not learn(file, BOTH, check=False)
-    assert forget(file, [NEW], check=True)
-    assert forget(file, [NEW], check=False)
-    assert not forget(file, [NEW], check=False)
+    assert not add_keys(file, BOTH, check=False)
+    assert remove_obsolete_keys(file, [NEW], check=True)
+    assert remove_obsolete_keys(file, [NEW], check=False)
+    assert not remove_obsolete_keys(file, [NEW], check=False)
     assert file.read_text() == f"a {NEW}\n"
     assert file.stat().st_mode & 0o777 == 0o640
     assert list(tmp_path.iterdir()) == [file]

@@ -9,13 +9,20 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status import screen, summary, unverifiable
-from tests.surveys import FOLLOWER, LEADER, NOW, SERVICES, carriers, host
+from tests.surveys import FOLLOWER, LEADER, NOW, SERVICES, host, hosts_by_service
 
 UP, LOST = Report(), "lost"
 
 
 def summarize(survey, **site):
-    site = {"name": "north", "now": NOW, "carriers": carriers(survey), "restore_tests": {}, "failed": {}, **site}
+    site = {
+        "name": "north",
+        "now": NOW,
+        "carriers": hosts_by_service(survey),
+        "restore_tests": {},
+        "failed": {},
+        **site,
+    }
     return summary.summarize([SERVICES[name] for name in site["carriers"]], survey, site)
 
 

@@ -29,18 +29,18 @@ from typing import Any
 
 CONFIG = Path("/etc/holdfast/postgresql/backup.json")
 STATE = Path("/var/lib/holdfast/postgresql-backup")
-ALL = "/etc/pgbackrest/pgbackrest.conf"
-ONE = "/etc/pgbackrest/stores/{}.conf"
+ALL_STORES_CONFIG = "/etc/pgbackrest/pgbackrest.conf"
+STORE_CONFIG = "/etc/pgbackrest/stores/{}.conf"
 DAY = 86400
 SEGMENT = re.compile(r"[0-9A-F]{24}")
 # Seconds before a skipped store is retried.
-AGAIN = 600
+RETRY_INTERVAL = 600
 # Seconds to wait for the leader to stream a segment before trying the stores, and also how long the stores are tried.
-PATIENCE = 60
+STREAMING_TIMEOUT = 60
 # A standby that cannot stream retries every wal_retrieve_retry_interval. A gap of this many seconds means it streamed.
-STREAMED = 15
+STREAMING_RESUMED_AFTER = 15
 # Number of segments of the previous timeline that a new leader pushes to the stores.
-OFFERED = 64
+BACKFILL_SEGMENTS = 64
 
 
 class Failed(Exception):
@@ -50,7 +50,7 @@ class Failed(Exception):
 # Decision logic
 
 
-def thin(backups: Sequence[Mapping[str, Any]], now: float, days: int) -> tuple[list[str], int]:
+def plan_retention(backups: Sequence[Mapping[str, Any]], now: float, days: int) -> tuple[list[str], int]:
     """Return one cluster's full backups to expire, oldest first, and how many of the latest ones keep all their WAL.
 
     backups: as `pgbackrest info` prints them, oldest first. days: the point-in-time recovery window.
@@ -70,20 +70,20 @@ def thin(backups: Sequence[Mapping[str, Any]], now: float, days: int) -> tuple[l
     return [backup["label"] for backup in older if backup["label"] not in kept], max(1, len(recent) + bool(older))
 
 
-def own(held: Mapping[str, Any], system: str) -> dict[str, Any]:
+def filter_by_cluster(held: Mapping[str, Any], system: str) -> dict[str, Any]:
     """Filter a store's backups and WAL archives to one cluster. The store may also hold those of a previous cluster."""
     numbers = {entry["id"] for entry in held["db"] if str(entry["system-id"]) == system}
     return {name: [item for item in held[name] if item["database"]["id"] in numbers] for name in ("backup", "archive")}
 
 
-def thin_all(held: Mapping[str, Any], now: float, days: int) -> tuple[list[str], int]:
+def plan_store_retention(held: Mapping[str, Any], now: float, days: int) -> tuple[list[str], int]:
     """Apply `plan_retention` to each cluster in a store. pgBackRest takes one WAL retention, so use the largest."""
     systems = {str(entry["system-id"]) for entry in held["db"]}
-    plans = [thin(own(held, system)["backup"], now, days) for system in sorted(systems)]
+    plans = [plan_retention(filter_by_cluster(held, system)["backup"], now, days) for system in sorted(systems)]
     return [label for expired, _ in plans for label in expired], max(wal_retention for _, wal_retention in plans)
 
 
-def stranger(held: Mapping[str, Any], system: str, given_up: Mapping[str, Any]) -> str:
+def foreign_cluster(held: Mapping[str, Any], system: str, given_up: Mapping[str, Any]) -> str:
     """Return the cluster that this one would replace in a store without confirmed data loss, or an empty string.
 
     That is the cluster of the latest backup. A cluster that the store already knows was restored on purpose.
@@ -105,8 +105,8 @@ def gap(names: Iterable[str], start: str) -> str:
     timelines: dict[int, set[int]] = {}
     for name in names:
         if name >= start:
-            timelines.setdefault(int(name[:8], 16), set()).add(number(name))
-    last = number(start) - 1
+            timelines.setdefault(int(name[:8], 16), set()).add(segment_number(name))
+    last = segment_number(start) - 1
     for timeline, present in sorted(timelines.items()):
         first = min(present) if min(present) <= last + 1 else last + 1
         for position in range(first, max(present)):
@@ -116,7 +116,7 @@ def gap(names: Iterable[str], start: str) -> str:
     return ""
 
 
-def starving(before: Mapping[str, Any], place: int, now: float) -> tuple[bool, dict[str, Any]]:
+def should_fetch(before: Mapping[str, Any], place: int, now: float) -> tuple[bool, dict[str, Any]]:
     """Return whether a standby should fetch a segment from the stores instead of the leader, and the state to save.
 
     place: the segment number. before: the saved state, where `got` means that the previous segment came from a store.
@@ -126,10 +126,10 @@ def starving(before: Mapping[str, Any], place: int, now: float) -> tuple[bool, d
     That minute must be uninterrupted: on a quiet cluster, unrelated reconnects request the same segment too.
     """
     is_next = before.get("got") and place == before["place"] + 1
-    max_idle = PATIENCE if is_next else STREAMED
+    max_idle = STREAMING_TIMEOUT if is_next else STREAMING_RESUMED_AFTER
     if now - before.get("last", 0) > max_idle or not (is_next or place == before.get("place")):
         return False, {"place": place, "since": now, "last": now}
-    timed_out = (now - before["since"]) % (2 * PATIENCE) >= PATIENCE
+    timed_out = (now - before["since"]) % (2 * STREAMING_TIMEOUT) >= STREAMING_TIMEOUT
     return bool(is_next or timed_out), {**before, "place": place, "last": now, "got": False}
 
 
@@ -143,12 +143,12 @@ def due(backups: Sequence[Mapping[str, Any]], now: float, every: int, *, missed:
     return missed or not fulls or now - max(fulls) >= every - 600
 
 
-def left_out(missed: Mapping[str, Mapping[str, Any]], now: float) -> set[str]:
+def skipped_stores(missed: Mapping[str, Mapping[str, Any]], now: float) -> set[str]:
     """Return the stores to skip for now: they failed recently, and archiving continued without them."""
-    return {store for store, entry in missed.items() if now - entry["tried"] < AGAIN}
+    return {store for store, entry in missed.items() if now - entry["tried"] < RETRY_INTERVAL}
 
 
-def switched(history: str) -> tuple[int, int]:
+def parse_history(history: str) -> tuple[int, int]:
     """Parse a timeline history file into the parent timeline and the number of the segment where it ended.
 
     The last line is `<parent timeline> <switchpoint> <reason>` (PostgreSQL, access/transam/timeline.c).
@@ -161,7 +161,7 @@ def switched(history: str) -> tuple[int, int]:
     return int(lines[-1][0]), ((int(high, 16) << 32) + int(low, 16)) >> 24
 
 
-def number(segment: str) -> int:
+def segment_number(segment: str) -> int:
     """Return a segment's number within its timeline, from its file name."""
     return (int(segment[8:16], 16) << 8) + int(segment[16:24], 16)
 
@@ -169,7 +169,7 @@ def number(segment: str) -> int:
 def unarchived(names: Sequence[str], timeline: int, end: int) -> list[str]:
     """Select from the pg_wal file names the complete segments of a timeline that ended in segment `end`, in order."""
     segment_names = [name for name in names if SEGMENT.fullmatch(name) and int(name[:8], 16) == timeline]
-    return sorted(name for name in segment_names if number(name) < end)[-OFFERED:]
+    return sorted(name for name in segment_names if segment_number(name) < end)[-BACKFILL_SEGMENTS:]
 
 
 # Commands and files
@@ -188,7 +188,7 @@ def pgbackrest(config: str, stanza: str, *arguments: str, timeout: float | None 
     return result.stdout
 
 
-def ask(settings: Mapping[str, Any], sql: str) -> str:
+def query(settings: Mapping[str, Any], sql: str) -> str:
     """Query the local server for one value. Raises Failed."""
     argv = ["psql", "-XAtq", "-h", settings["socket"], "-p", str(settings["port"]), "-d", "postgres", "-c", sql]
     result = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=30)
@@ -197,10 +197,10 @@ def ask(settings: Mapping[str, Any], sql: str) -> str:
     return result.stdout.strip()
 
 
-def leads(settings: Mapping[str, Any]) -> bool:
+def is_leader(settings: Mapping[str, Any]) -> bool:
     """Return whether the local server is the leader, or False if it is down."""
     try:
-        return ask(settings, "SELECT pg_is_in_recovery()") == "f"
+        return query(settings, "SELECT pg_is_in_recovery()") == "f"
     except (Failed, subprocess.TimeoutExpired):
         return False
 
@@ -236,7 +236,7 @@ def missed_wal() -> Iterator[dict[str, Any]]:
 
 
 @contextlib.contextmanager
-def apart() -> Iterator[None]:
+def push_lock() -> Iterator[None]:
     """Serialize WAL pushes and stanza setup.
 
     Both need the same pgBackRest lock. If a push's background process cannot get it, the push hangs for a minute.
@@ -249,7 +249,7 @@ def apart() -> Iterator[None]:
 # Archiving
 
 
-def waiting(directory: Path) -> list[Path]:
+def queued_wal(directory: Path) -> list[Path]:
     """List the .ready files of the WAL queued for archiving. directory: pg_wal."""
     return list((directory / "archive_status").glob("*.ready"))
 
@@ -264,13 +264,13 @@ def archive(settings: Mapping[str, Any], path: str) -> int:
     file = Path(settings["data"], path)
     stanza, now = settings["stanza"], time.time()
     if file.suffix == ".history":
-        offer(settings, file)
-    skipped = left_out(read("missed.json"), now)
+        backfill_wal(settings, file)
+    skipped = skipped_stores(read("missed.json"), now)
     reason = "left out"
     if not skipped:
         try:
-            with apart():
-                pgbackrest(ALL, stanza, "archive-push", str(file))
+            with push_lock():
+                pgbackrest(ALL_STORES_CONFIG, stanza, "archive-push", str(file))
         except Failed as error:
             reason = str(error)
         else:
@@ -278,23 +278,25 @@ def archive(settings: Mapping[str, Any], path: str) -> int:
                 for entry in missed.values():
                     entry.setdefault("until", now)
             return 0
-        if not read("missed.json") and len(waiting(file.parent)) << 24 < settings["hold"]:
+        if not read("missed.json") and len(queued_wal(file.parent)) << 24 < settings["hold"]:
             print(f"{file.name}: {reason}", file=sys.stderr)
             return 1
-    return archive_apart(settings, file, skipped, now)
+    return archive_per_store(settings, file, skipped, now)
 
 
-def archive_apart(settings: Mapping[str, Any], file: Path, skipped: set[str], now: float) -> int:
+def archive_per_store(settings: Mapping[str, Any], file: Path, skipped: set[str], now: float) -> int:
     """Push a WAL file to each store separately, except the skipped ones."""
     failed = dict.fromkeys(skipped, "left out")
     for store in settings["stores"]:
         if store not in skipped:
             try:
-                pgbackrest(ONE.format(store), settings["stanza"], "--no-archive-async", "archive-push", str(file))
+                pgbackrest(
+                    STORE_CONFIG.format(store), settings["stanza"], "--no-archive-async", "archive-push", str(file)
+                )
             except Failed as error:
                 failed[store] = str(error)
                 print(f"{file.name}: {store}: {error}", file=sys.stderr)
-    if len(failed) == len(settings["stores"]) and len(waiting(file.parent)) << 24 < settings["limit"]:
+    if len(failed) == len(settings["stores"]) and len(queued_wal(file.parent)) << 24 < settings["limit"]:
         with missed_wal() as missed:
             for entry in missed.values():
                 entry["tried"] = 0
@@ -310,13 +312,13 @@ def archive_apart(settings: Mapping[str, Any], file: Path, skipped: set[str], no
     return 0
 
 
-def offer(settings: Mapping[str, Any], history: Path) -> None:
+def backfill_wal(settings: Mapping[str, Any], history: Path) -> None:
     """Push the WAL that a failed previous leader may not have archived. This member received all of it by streaming.
 
     A segment that a store already has is compared and left unchanged.
     """
     try:
-        timeline, end = switched(history.read_text(encoding="utf-8"))
+        timeline, end = parse_history(history.read_text(encoding="utf-8"))
     except (OSError, ValueError) as error:
         print(f"{history.name}: {error}", file=sys.stderr)
         return
@@ -324,7 +326,7 @@ def offer(settings: Mapping[str, Any], history: Path) -> None:
         for store in settings["stores"]:
             try:
                 push = ("--no-archive-async", "archive-push", str(history.parent / name))
-                pgbackrest(ONE.format(store), settings["stanza"], *push)
+                pgbackrest(STORE_CONFIG.format(store), settings["stanza"], *push)
             except Failed as error:
                 print(f"{name}: {store}: {error}", file=sys.stderr)
 
@@ -339,11 +341,11 @@ def fetch(settings: Mapping[str, Any], name: str, path: str) -> int:
     """
     if not SEGMENT.fullmatch(name):
         return 1  # history files arrive through streaming replication
-    use_stores, state = starving(read("fetch.json"), number(name), time.time())
+    use_stores, state = should_fetch(read("fetch.json"), segment_number(name), time.time())
     write("fetch.json", json.dumps(state) + "\n")
     for store in sorted(settings["stores"], key=lambda store: store != state.get("store")) if use_stores else ():
         with contextlib.suppress(Failed):
-            pgbackrest(ONE.format(store), settings["stanza"], "--no-archive-async", "archive-get", name, path)
+            pgbackrest(STORE_CONFIG.format(store), settings["stanza"], "--no-archive-async", "archive-get", name, path)
             write("fetch.json", json.dumps({**state, "last": time.time(), "got": True, "store": store}) + "\n")
             return 0
     if use_stores:  # waiting for a store is not a sign that the standby streamed
@@ -356,7 +358,9 @@ def fetch(settings: Mapping[str, Any], name: str, path: str) -> int:
 
 def info(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
     """Return a store's `pgbackrest info` output for the stanza. Raises Failed if the store cannot be read."""
-    stanzas = json.loads(pgbackrest(ONE.format(store), settings["stanza"], "info", "--output=json", timeout=60))
+    stanzas = json.loads(
+        pgbackrest(STORE_CONFIG.format(store), settings["stanza"], "info", "--output=json", timeout=60)
+    )
     stanza: dict[str, Any] = stanzas[0] if stanzas else {}
     for repository in stanza.get("repo", ()):
         if repository["status"]["code"] not in (0, 1, 2, 3):  # 1 and 3: no stanza yet; 2: no backup yet
@@ -366,12 +370,12 @@ def info(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
 
 def system(settings: Mapping[str, Any]) -> str:
     """Return the system identifier of the local cluster."""
-    return ask(settings, "SELECT system_identifier FROM pg_control_system()")
+    return query(settings, "SELECT system_identifier FROM pg_control_system()")
 
 
-def refuse_stranger(settings: Mapping[str, Any], held: Mapping[str, Any]) -> None:
+def reject_foreign_cluster(settings: Mapping[str, Any], held: Mapping[str, Any]) -> None:
     """Raise Failed if a store holds backups of another cluster whose data loss has not been confirmed."""
-    other = stranger(held, system(settings), read("given_up.json"))
+    other = foreign_cluster(held, system(settings), read("given_up.json"))
     if other:
         latest = max((item["timestamp"]["stop"] for item in held["backup"]), default=0)
         timestamp = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(latest))
@@ -381,12 +385,12 @@ def refuse_stranger(settings: Mapping[str, Any], held: Mapping[str, Any]) -> Non
         )
 
 
-def give_up(name: str) -> None:
+def confirm_data_loss(name: str) -> None:
     """Record confirmed data loss for a cluster, so that a store that is down now also accepts new backups later."""
     write("given_up.json", json.dumps({**read("given_up.json"), name: time.time()}) + "\n")
 
 
-def make_stanza(settings: Mapping[str, Any], store: str) -> None:
+def ensure_stanza(settings: Mapping[str, Any], store: str) -> None:
     """Create the stanza in a new store, or upgrade it in a store with another cluster's backups, which are kept.
 
     This needs the same lock as archiving, so it is retried.
@@ -395,13 +399,13 @@ def make_stanza(settings: Mapping[str, Any], store: str) -> None:
         contents = info(settings, store)
         if contents["db"] and str(contents["db"][-1]["system-id"]) == system(settings):
             if attempt:  # wake the archiver, which sleeps for a minute after three failures
-                ask(settings, "SELECT pg_reload_conf()")
+                query(settings, "SELECT pg_reload_conf()")
             return
-        refuse_stranger(settings, contents)
+        reject_foreign_cluster(settings, contents)
         try:
-            with apart():
+            with push_lock():
                 pgbackrest(
-                    ONE.format(store),
+                    STORE_CONFIG.format(store),
                     settings["stanza"],
                     f"stanza-{'upgrade' if contents['db'] else 'create'}",
                     timeout=120,
@@ -414,8 +418,8 @@ def make_stanza(settings: Mapping[str, Any], store: str) -> None:
 
 def back_up(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
     """Take a full backup to one store, expire old backups, and return the statistics. Raises Failed."""
-    config, stanza, start = ONE.format(store), settings["stanza"], time.time()
-    make_stanza(settings, store)
+    config, stanza, start = STORE_CONFIG.format(store), settings["stanza"], time.time()
+    ensure_stanza(settings, store)
     with missed_wal() as missed:  # resume archiving to this store, or the backup could never complete
         if store in missed:
             missed[store]["tried"] = 0
@@ -423,11 +427,11 @@ def back_up(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
     with missed_wal() as missed:  # pgBackRest has verified that this backup's WAL is archived
         missed.pop(store, None)
     contents = info(settings, store)
-    expired, wal_retention = thin_all(contents, time.time(), settings["days"])
+    expired, wal_retention = plan_store_retention(contents, time.time(), settings["days"])
     for label in expired:
         pgbackrest(config, stanza, "expire", f"--set={label}")
     pgbackrest(config, stanza, "expire", f"--repo1-retention-archive={wal_retention}")
-    latest = own(contents, system(settings))["backup"][-1]
+    latest = filter_by_cluster(contents, system(settings))["backup"][-1]
     return {
         "label": latest["label"],
         "start": latest["timestamp"]["start"],
@@ -444,19 +448,19 @@ def run(given: Mapping[str, Any], *, only_due: bool) -> int:
         fcntl.flock(lock, fcntl.LOCK_EX)
         (STATE / "metrics").mkdir(exist_ok=True)
         (STATE / "metrics").chmod(0o755)  # readable by collectors, regardless of the umask
-        if not leads(given):
+        if not is_leader(given):
             print("not the leader: nothing to do")
             write("run.json", json.dumps({"leader": False, "finished": time.time()}) + "\n")
             return 0
         # A store without a stanza blocks archiving to all stores, and a backup waits for its WAL: create stanzas first.
         for store in given["stores"]:
             with contextlib.suppress(Failed, subprocess.TimeoutExpired):  # the backup to this store reports the error
-                make_stanza(given, store)
+                ensure_stanza(given, store)
         stores: dict[str, Any] = {}
         for store in given["stores"]:
             try:
                 missed = store in read("missed.json")
-                contents = own(info(given, store), system(given))["backup"]
+                contents = filter_by_cluster(info(given, store), system(given))["backup"]
                 if only_due and not due(contents, time.time(), given["every"], missed=missed):
                     continue
                 stores[store] = back_up(given, store)
@@ -500,7 +504,7 @@ def segments(settings: Mapping[str, Any], store: str, held: Mapping[str, Any]) -
     names: set[str] = set()
     for entry in held["archive"]:
         path = f"archive/{settings['stanza']}/{entry['id']}"
-        listed = pgbackrest(ONE.format(store), settings["stanza"], "repo-ls", "--recurse", path, timeout=120)
+        listed = pgbackrest(STORE_CONFIG.format(store), settings["stanza"], "repo-ls", "--recurse", path, timeout=120)
         names |= {line.rpartition("/")[2][:24] for line in listed.splitlines() if "/" in line}
     return {name for name in names if SEGMENT.fullmatch(name)}
 
@@ -510,7 +514,7 @@ def report(settings: Mapping[str, Any]) -> dict[str, Any]:
 
     gap: the first segment that is needed for the point-in-time recovery window and is missing from all stores.
     """
-    if not leads(settings):
+    if not is_leader(settings):
         return {"leader": False}
     stores: dict[str, Any] = {}
     wal: set[str] = set()
@@ -518,9 +522,9 @@ def report(settings: Mapping[str, Any]) -> dict[str, Any]:
     for store in settings["stores"]:
         try:
             contents = info(settings, store)
-            refuse_stranger(settings, contents)
-            contents = own(contents, system(settings))
-            wal_retention = thin(contents["backup"], time.time(), settings["days"])[1]
+            reject_foreign_cluster(settings, contents)
+            contents = filter_by_cluster(contents, system(settings))
+            wal_retention = plan_retention(contents["backup"], time.time(), settings["days"])[1]
             starts += [item["archive"]["start"] for item in contents["backup"] if item["type"] == "full"][
                 -wal_retention:
             ][:1]
@@ -528,7 +532,7 @@ def report(settings: Mapping[str, Any]) -> dict[str, Any]:
             stores[store] = {"backups": contents["backup"], "archive": contents["archive"]}
         except (Failed, subprocess.TimeoutExpired) as error:
             stores[store] = {"error": str(error)}
-    ready_files = waiting(Path(settings["data"], "pg_wal"))
+    ready_files = queued_wal(Path(settings["data"], "pg_wal"))
     ages = [time.time() - ready_file.stat().st_mtime for ready_file in ready_files if ready_file.exists()]
     return {
         "leader": True,
@@ -554,7 +558,7 @@ def main() -> int:
     if sys.argv[1] == "fetch":
         return fetch(settings, sys.argv[2], sys.argv[3])
     if sys.argv[1] == "give-up":
-        give_up(sys.argv[2])
+        confirm_data_loss(sys.argv[2])
         return 0
     if sys.argv[1] in ("due", "now"):
         return run(settings, only_due=sys.argv[1] == "due")

@@ -1,0 +1,41 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Metrics that an application records with an OpenTelemetry SDK reach Prometheus."""
+
+from __future__ import annotations
+
+import json
+import secrets
+import time
+from functools import partial
+
+import pytest
+
+from tests.integration.conftest import RunningLab
+from tests.metrics import instant_query
+from tests.waiting import eventually
+
+#: Sends its standard input over OTLP, as an SDK would.
+SEND = """python3 -c 'if True:
+    import sys, urllib.request
+    asked = ("http://127.0.0.1:4318/v1/metrics", sys.stdin.buffer.read(), {"Content-Type": "application/json"})
+    urllib.request.urlopen(urllib.request.Request(*asked), timeout=5)
+'"""
+
+
+def test_application_metrics_reach_prometheus(lab: RunningLab) -> None:
+    hosts, servers = lab.group("collector"), lab.group("prometheus")
+    if not (hosts and servers):
+        pytest.skip("this site has no Prometheus or no log backend")
+    name, now = f"orders_{secrets.token_hex(4)}", str(time.time_ns())
+    point = {"asInt": "7", "startTimeUnixNano": now, "timeUnixNano": now}
+    metric = {"name": name, "sum": {"isMonotonic": True, "aggregationTemporality": 2, "dataPoints": [point]}}
+    shop = {"attributes": [{"key": "service.name", "value": {"stringValue": "shop"}}]}
+    body = {"resourceMetrics": [{"resource": shop, "scopeMetrics": [{"metrics": [metric]}]}]}
+    lab.run(hosts[0], SEND, json.dumps(body))
+    for server in servers:
+        query = f'{name}_total{{exported_job="shop"}}'
+        eventually(partial(instant_query, lab, query, server), 40, f"{server} has scraped the metric", pause=2)
+        [series] = instant_query(lab, query, server)
+        assert (series["metric"]["host"], series["value"][1]) == (hosts[0], "7")

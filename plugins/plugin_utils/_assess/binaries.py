@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Binaries that a first deployment needs and that are missing from the mirror."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Sequence
+
+from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.findings import Row
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+
+
+def missing(
+    services: Sequence[Service], known: Container[str], machine: str, directory: str, file: str
+) -> Iterator[Row]:
+    """Report the binaries that the mirror lacks for a host's new services. Managed services already have theirs.
+
+    machine: the host's architecture, as its kernel reports it. directory, file: the mirror and its lock file, if they
+    are not the defaults.
+
+    :raises InvalidError: a binary is not in the lock file.
+    """
+    installed = {program for service in services if service.name in known for program in service.programs}
+    needed = {service.title: {*service.programs} - installed for service in services if service.name not in known}
+    required = sorted(set().union(*needed.values()))
+    if not required:
+        return
+    try:
+        architecture = elf.host_architecture(machine)
+    except Failed as error:
+        yield Row("in the way", str(error), stops=True)
+        return
+    offers, _ = mirror.offers(mirror.resolve_directory(directory), lock.load(file).select(required), "")
+    unavailable = [
+        artifact["name"]
+        for artifact in offers
+        if not any("sha256" in offer for offer in artifact["offers"][architecture])
+    ]
+    if unavailable:
+        names = ",".join(unavailable)
+        titles = ", ".join(title for title, programs in needed.items() if programs & {*unavailable})
+        remedy = (
+            f"populate the mirror: `holdfast mirror {names}`, or playbooks/mirror.yml with mirror_names={names} and "
+            f"mirror_architecture={architecture}"
+        )
+        yield Row("in the way", f"the mirror has no {', no '.join(unavailable)} for {titles}", remedy, stops=True)

@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Determine which services a rotation affects. No I/O."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import split_path
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+
+#: This role's files can contain any secret.
+_CREDENTIALS_ROLE = "credentials"
+
+
+def affected_services(
+    secrets: Iterable[str], services: Mapping[str, Service], *, certificates: bool = False
+) -> list[str]:
+    """Return the services affected by rotating these secrets (`owner/name`), in alphabetical order.
+
+    certificates: certificates that are due are renewed too. A part of the site CA affects all services, and a backup
+    store key affects both ends of the connection. Any other secret affects its owner, the service that accepts it as a
+    user's password, and the services that read it.
+    """
+    affected: set[str] = set()
+    for path in secrets:
+        owner, name = split_path(path)
+        affected |= {owner, _CREDENTIALS_ROLE}
+        affected |= {service.name for service in services.values() if path in service.reads}
+        affected |= {
+            use.of
+            for service in services.values()
+            for use in service.uses
+            if use.secret == name and service.name == owner
+        }
+        if owner == site_ca.OWNER:
+            affected |= services.keys()
+        if owner == backup.STORE:
+            affected |= {service.name for service in services.values() if service.backup}
+        if name == backup.KEY:
+            affected.add(backup.STORE)
+    if certificates:
+        affected |= {service.name for service in services.values() if service.certificates}
+    return sorted(name for name in affected & services.keys() if services[name].rotates)

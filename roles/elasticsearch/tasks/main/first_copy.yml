@@ -1,8 +1,0 @@
----
-# The timer would not run until the next full hour.
-- name: Take a snapshot in repositories that have none
-  holdfast.platform.elasticsearch_copies:
-    state: begun
-  module_defaults:
-    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_copies }}"
-  run_once: true

@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""HTTP clients that keep sending requests to web servers while a test disrupts them."""
+
+from __future__ import annotations
+
+import http.client
+import threading
+import time
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+
+
+@contextmanager
+def continuous_requests(hosts: Iterable[str], ask: Callable[[str], int]) -> Iterator[Counter[int | str]]:
+    """Send requests to all hosts continuously, and count the outcomes: the result of `ask`, or the error message."""
+    outcomes: Counter[int | str] = Counter()
+    stopped = threading.Event()
+
+    def client(host: str) -> None:
+        while not stopped.is_set():
+            try:
+                outcomes[ask(host)] += 1
+            except (OSError, http.client.HTTPException) as error:
+                outcomes[str(error)] += 1
+            time.sleep(0.02)
+
+    threads = [threading.Thread(target=client, args=(host,)) for host in hosts]
+    for thread in threads:
+        thread.start()
+    try:
+        yield outcomes
+    finally:
+        stopped.set()
+        for thread in threads:
+            thread.join()
