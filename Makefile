@@ -9,7 +9,7 @@ SPARE ?= spare-b1
 WAY ?= both
 
 # As typed, dollars, spaces and all.
-$(foreach name,CMD FILE WHY TEXT SERVICE HOST ZONE LEVEL SINCE REQUEST FOR NAME GROUP TO SECRET LOST GIVE_UP ADOPT,$(eval override $(name) := $$(value $(name))))
+$(foreach name,CMD FILE WHY TEXT SERVICE HOST ZONE LEVEL SINCE REQUEST FOR NAME GROUP TO SECRET LOST CONFIRM_DATA_LOSS GIVE_UP ADOPT,$(eval override $(name) := $$(value $(name))))
 export CMD
 # Or a test that runs make would pass on the options of pytest or Molecule.
 unexport ARGS
@@ -31,8 +31,8 @@ home := $(or $(HOLDFAST_LAB_HOME),.lab)/$(LAB)
 # With --raw the output and the exit code are Ansible's own: docs/cli.md
 raw := .venv/bin/holdfast --raw --yes
 mirror = ANSIBLE_LOCALHOST_WARNING=false $(raw) -i /dev/null mirror $(call word_of,$(NAMES)) $(call option,from,$(FROM))
-# What may be lost for good, by name: docs/operations/give-up.md; and whose data a site takes over: docs/operations/adopt.md
-on_site = -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(call option,confirm-data-loss,$(GIVE_UP)) $(call option,adopt,$(ADOPT))
+# What may be lost for good, by name: docs/operations/data-loss.md; and whose data a site takes over: docs/operations/adopt.md
+on_site = -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(call option,confirm-data-loss,$(or $(CONFIRM_DATA_LOSS),$(GIVE_UP))) $(call option,adopt,$(ADOPT))
 holdfast = $(raw) $(on_site)
 # Reports keep the command's own output.
 report = .venv/bin/holdfast $(on_site)

@@ -9,3 +9,45 @@ action_groups:
     - kubernetes_encryption
     - kubernetes_restore
     - kubernetes_survivor
+# Deprecated names: see plugins/plugin_utils/_compat/deprecated_names.py
+plugin_routing:
+  filter:
+    founder: {redirect: holdfast.platform.bootstrap_host}
+  lookup:
+    figures: {redirect: holdfast.platform.site_metrics}
+  modules:
+    elasticsearch_copies: {redirect: holdfast.platform.elasticsearch_snapshot}
+    postgresql_founding: {redirect: holdfast.platform.postgresql_bootstrap_check}
+    assess: {action_plugin: holdfast.platform.deprecated_arguments}
+    consul_member: {action_plugin: holdfast.platform.deprecated_arguments}
+    consul_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    elasticsearch_health: {action_plugin: holdfast.platform.deprecated_arguments}
+    elasticsearch_member: {action_plugin: holdfast.platform.deprecated_arguments}
+    elasticsearch_snapshot: {action_plugin: holdfast.platform.deprecated_arguments}
+    etcd_member: {action_plugin: holdfast.platform.deprecated_arguments}
+    etcd_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    evidence: {action_plugin: holdfast.platform.deprecated_arguments}
+    host_health: {action_plugin: holdfast.platform.deprecated_arguments}
+    kubernetes_drill: {action_plugin: holdfast.platform.deprecated_arguments}
+    kubernetes_member: {action_plugin: holdfast.platform.deprecated_arguments}
+    kubernetes_objects: {action_plugin: holdfast.platform.deprecated_arguments}
+    kubernetes_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    kubernetes_tokens: {action_plugin: holdfast.platform.deprecated_arguments}
+    kubernetes_upgrade: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_adopt: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_backup: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_backup_health: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_bootstrap_check: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_health: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    rabbitmq_member: {action_plugin: holdfast.platform.deprecated_arguments}
+    rabbitmq_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    rabbitmq_state: {action_plugin: holdfast.platform.deprecated_arguments}
+    redis_member: {action_plugin: holdfast.platform.deprecated_arguments}
+    redis_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    redis_shards: {action_plugin: holdfast.platform.deprecated_arguments}
+    restic: {action_plugin: holdfast.platform.deprecated_arguments}
+    rotation: {action_plugin: holdfast.platform.deprecated_arguments}
+    secrets: {action_plugin: holdfast.platform.deprecated_arguments}
+    silence: {action_plugin: holdfast.platform.deprecated_arguments}
+    ssh_host_keys: {action_plugin: holdfast.platform.deprecated_arguments}

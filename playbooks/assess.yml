@@ -13,6 +13,6 @@
 
     - name: Report the findings
       holdfast.platform.assess:
-        state: told
-        found: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'assess_found'))) }}"
+        state: reported
+        findings: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'assess_found'))) }}"
       run_once: true

@@ -9,7 +9,7 @@
   gather_facts: false
   tags: [always]
   vars: &vars
-    rotate_forward: "{{ rotate_begun.rotations | rejectattr('back') | length > 0 }}"
+    rotate_forward: "{{ rotate_started.rotations | rejectattr('back') | length > 0 }}"
   tasks:
     - name: Check that a secret is selected
       ansible.builtin.assert:
@@ -20,7 +20,7 @@
 
     - name: Check that the servers belong to this site
       holdfast.platform.assess:
-        state: ours
+        state: managed
       become: true
       any_errors_fatal: true
 
@@ -28,33 +28,33 @@
     - name: Generate the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
-        give_up: "{{ site_give_up | default([]) }}"
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       run_once: true
 
     - name: Generate the new values, or resume the rotation
       holdfast.platform.rotation:
-        state: "{{ rotate_abort | default(false) | bool | ternary('aborted', 'begun') }}"
+        state: "{{ rotate_abort | default(false) | bool | ternary('aborted', 'started') }}"
         secrets: "{{ (rotate_secret | default('')).split(',') | select | list }}"
         lost: "{{ rotate_lost | default('') }}"
         due: "{{ rotate_due | default(false) | bool }}"
         take_over: "{{ rotate_take_over | default(false) | bool }}"
       run_once: true
-      register: rotate_begun
+      register: rotate_started
 
     - name: Record the start in the audit log
       holdfast.platform.evidence:
         operation: "{{ rotate_forward | ternary('rotate', 'rotate-abort') }}"
         outcome: started
-        figures: {secrets: "{{ rotate_begun.rotations | map(attribute='secret') | join(', ') }}"}
+        metrics: {secrets: "{{ rotate_started.rotations | map(attribute='secret') | join(', ') }}"}
       run_once: true
       register: rotate_started
-      when: rotate_begun.rotations | length > 0
+      when: rotate_started.rotations | length > 0
 
     # Updated now and at the end, so that a stalled rotation is visible.
     - name: Update the rotation metrics for Prometheus
       ansible.builtin.import_role: &metrics
         name: holdfast.platform._common
-        tasks_from: figures.yml
+        tasks_from: site_metrics.yml
       become: true
       when: inventory_hostname in groups['prometheus'] | default([])
 
@@ -96,7 +96,7 @@
         id: "{{ rotate_started.id }}"
         operation: "{{ rotate_forward | ternary('rotate', 'rotate-abort') }}"
         outcome: succeeded
-        figures:
+        metrics:
           secrets: "{{ rotate_closed.rotations | rejectattr('back') | map(attribute='secret') | join(', ') }}"
           went_back: "{{ rotate_closed.rotations | selectattr('back') | map(attribute='secret') | join(', ') }}"
       run_once: true

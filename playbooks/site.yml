@@ -9,15 +9,15 @@
   tasks:
     - name: Check whether a first deployment would destroy existing data or settings
       holdfast.platform.assess:
-        founding: true
-      register: site_found
+        bootstrap: true
+      register: site_assessment
 
     - name: Stop if existing data or settings would be lost
       holdfast.platform.assess:
-        state: told
-        founding: true
-        found: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'site_found'))) }}"
-        give_up: "{{ site_give_up | default([]) }}"
+        state: reported
+        bootstrap: true
+        findings: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'site_assessment'))) }}"
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
         adopt: "{{ site_adopt | default([]) }}"
       run_once: true
 
@@ -31,7 +31,7 @@
     - name: Generate the missing secrets
       holdfast.platform.secrets:
         extra: "{{ site_secrets | default({}) }}"
-        give_up: "{{ site_give_up | default([]) }}"
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       run_once: true
 
 - name: Deploy every service

@@ -72,9 +72,9 @@ class Redis:
 def confirm_data_loss(refused: subprocess.CompletedProcess[str]) -> tuple[str, str]:
     """Return the option that confirms losing the previous cluster, from the output of a refused run."""
     assert refused.returncode == 2
-    match = re.search(r"site_give_up=(redis/[0-9a-f]+)", refused.stdout)
+    match = re.search(r"site_confirm_data_loss=(redis/[0-9a-f]+)", refused.stdout)
     assert match, refused.stdout[-3000:]
-    return "-e", f"site_give_up={match[1]}"
+    return "-e", f"site_confirm_data_loss={match[1]}"
 
 
 @pytest.fixture(scope="session")

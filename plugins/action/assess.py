@@ -29,11 +29,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 ARGUMENTS = {
-    "state": {"type": "str", "choices": ["looked", "told", "ours"], "default": "looked"},
+    "state": {"type": "str", "choices": ["inspected", "reported", "managed"], "default": "inspected"},
     "service": {"type": "str", "default": ""},
-    "founding": {"type": "bool", "default": False},
-    "found": {"type": "dict", "default": {}},
-    "give_up": {"type": "list", "elements": "str", "default": []},
+    "bootstrap": {"type": "bool", "default": False},
+    "findings": {"type": "dict", "default": {}},
+    "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
     "adopt": {"type": "list", "elements": "str", "default": []},
 }
 
@@ -49,17 +49,17 @@ class ActionModule(ActionBase):
         """Run the operation that `state` selects."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _, arguments = self.validate_argument_spec(ARGUMENTS)
-        if arguments["state"] == "told":
+        if arguments["state"] == "reported":
             return result | self._report(arguments)
         try:
-            if arguments["state"] == "ours":
+            if arguments["state"] == "managed":
                 return result | self._require_managed(task_vars or {}, arguments["service"])
-            return result | self._inspect(task_vars or {}, founding=arguments["founding"])
+            return result | self._inspect(task_vars or {}, bootstrap=arguments["bootstrap"])
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
 
-    def _inspect(self, variables: Mapping[str, Any], *, founding: bool) -> dict[str, Any]:
-        """Inspect and evaluate the host. Without `founding`, a failed inspection is a finding and not an error."""
+    def _inspect(self, variables: Mapping[str, Any], *, bootstrap: bool) -> dict[str, Any]:
+        """Inspect and evaluate the host. Without `bootstrap`, a failed inspection is a finding and not an error."""
         service_catalogue = catalogue.load(check=False)
         inventory = Inventory(variables, self._templar)
         requested = plays.selected_by_tags(service_catalogue, context.CLIARGS.get("tags", ())) - {
@@ -68,9 +68,9 @@ class ActionModule(ActionBase):
         requested &= plays.DEPLOYED or requested
         name = str(variables["inventory_hostname"])
         site, services = desired_state.for_host(service_catalogue, inventory, requested, name)
-        key = result_cache.new_key() if founding else ""
+        key = result_cache.new_key() if bootstrap else ""
         module = {
-            "founding": founding,
+            "bootstrap": bootstrap,
             "services": desired_state.request(services, site.files, variables, self._templar, self._loader),
             "peers": desired_state.peers(site.site, name),
             "key": key,
@@ -79,13 +79,13 @@ class ActionModule(ActionBase):
         try:
             response = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
         except AnsibleError as error:  # the login failed, or the sudo password is missing
-            if founding:
+            if bootstrap:
                 raise
             return {"changed": False, "rows": [asdict(findings.unreachable(str(error)))]}
         finished = time.time()
         result_cache.store_results(name, key, response.pop("settled", {}))
         if response.get("failed"):
-            if founding:
+            if bootstrap:
                 return dict(response)
             return {"changed": False, "rows": [asdict(findings.unreachable(str(response.get("msg", response))))]}
         result = {"changed": False, "known": response["known"], "name": response["name"]}
@@ -95,7 +95,7 @@ class ActionModule(ActionBase):
         rows = findings.evaluate(site.without(response["known"]), response["seen"], started, finished)
         rows += binaries.missing(services, response["known"], response["seen"]["system"]["machine"], *mirror_settings)
         result |= {"rows": [asdict(row) for row in rows], "seen": response["seen"]}
-        if founding:
+        if bootstrap:
             result["packages"] = packages.combined_packages(
                 services, response["seen"], variables, self._templar, self._loader
             )
@@ -113,7 +113,7 @@ class ActionModule(ActionBase):
         }
         if not services:
             return {"changed": False, "round_trips": 0}
-        module = {"founding": True, "services": services}
+        module = {"bootstrap": True, "services": services}
         try:
             response = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
         except AnsibleConnectionFailure:
@@ -135,7 +135,7 @@ class ActionModule(ActionBase):
         """Print the report. Before a deployment that nothing blocks, print only the "in the way" findings."""
         rows_by_host = {
             host: [findings.Row(**row) for row in host_result.get("rows", ())]
-            for host, host_result in arguments["found"].items()
+            for host, host_result in arguments["findings"].items()
         }
         rows = [row for rows in rows_by_host.values() for row in rows if row.loss]
         losses: dict[str, list[str]] = {}
@@ -145,16 +145,16 @@ class ActionModule(ActionBase):
         for name in {row.loss for row in rows if row.adoptable} & {*losses}:
             losses[name].append(f"use site_adopt={name} (holdfast: --adopt {name}) to adopt its data into the site")
         named_losses = [Loss(name, f"{name}: {'; '.join(descriptions)}") for name, descriptions in losses.items()]
-        reasons = unconfirmed(named_losses, arguments["give_up"])
+        reasons = unconfirmed(named_losses, arguments["confirm_data_loss"])
         reasons += dict.fromkeys(
             f"{row.what}; {row.way}" for rows in rows_by_host.values() for row in rows if row.stops
         )
-        if arguments["founding"] and not reasons:
+        if arguments["bootstrap"] and not reasons:
             rows_by_host = {
                 host: [row for row in rows if row.effect == "in the way"] for host, rows in rows_by_host.items()
             }
         for line in table.lines(rows_by_host) if any(rows_by_host.values()) else []:
             display.display(line)
-        if arguments["founding"] and reasons:
+        if arguments["bootstrap"] and reasons:
             raise AnsibleActionFail("nothing was changed: " + "\n".join(reasons))
         return {"changed": False, "round_trips": 0}

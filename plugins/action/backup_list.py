@@ -33,7 +33,7 @@ class ActionModule(MembersAction):
         """Run the requested `operation`."""
         plays.selected(params["services"], self.catalogue, "backup")
         selected = self.selected(params["services"])
-        services = [item.name for item in self.services(self.target, selected) if "backup" in item.verbs]
+        services = [item.name for item in self.services(self.target, selected) if "backup" in item.operations]
         if params["operation"] == "locate":
             clusters, error = self._execute("locate", services, CONNECT_TIMEOUT)
             return {"changed": False, "host": {"clusters": clusters, "error": error}}

@@ -218,7 +218,7 @@ class ActionModule(ActionBase):
             self._transfer_file(local.name, remote)
         return self._call(name, wire.pack(request, []), remote)
 
-    def _confirm(self, name: str, txid: str, give_up: float) -> dict[str, Any]:
+    def _confirm(self, name: str, txid: str, deadline: float) -> dict[str, Any]:
         """Confirm the change over a dedicated connection. The host's response is final, whatever the outcome."""
         payload = wire.pack({"op": "confirm", "name": name, "txid": txid}, [])
         self._connection.reset()
@@ -227,7 +227,7 @@ class ActionModule(ActionBase):
                 try:
                     response = self._call(name, payload)
                 except AnsibleConnectionFailure as error:
-                    if time.monotonic() >= give_up:
+                    if time.monotonic() >= deadline:
                         raise AnsibleConnectionFailure(
                             f"bundle {name}: the host is unreachable after the change. It rolls back automatically "
                             f"if the change is not confirmed in time. {error}"

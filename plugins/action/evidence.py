@@ -36,7 +36,7 @@ ARGUMENTS = {
     "outcome": {"type": "str", "choices": list(evidence.OUTCOMES)},
     "id": {"type": "str"},
     "hosts": {"type": "list", "elements": "str", "default": []},
-    "figures": {"type": "dict", "default": {}},
+    "metrics": {"type": "dict", "default": {}},
     "reasons": {"type": "dict", "default": {}},
     "unreachable": {"type": "list", "elements": "str", "default": []},
     "witnessed": {"type": "dict", "default": {}},
@@ -97,11 +97,11 @@ class ActionModule(ActionBase):
             "unreachable": sorted(params["unreachable"]),
             "reason": "",
         }
-        if params["reasons"] or params["figures"]:
+        if params["reasons"] or params["metrics"]:
             secrets = self._secrets(variables)
             reason = evidence.reason(evidence.redact(params["reasons"], secrets))
             # Redact before truncating: a truncated secret would not be recognized.
-            metrics = evidence.normalize_metrics(evidence.redact(params["figures"], secrets))
+            metrics = evidence.normalize_metrics(evidence.redact(params["metrics"], secrets))
             content |= {"figures": metrics, "reason": reason}
         if self._task.check_mode:
             return {"changed": False, "id": operation, "sequence": 0, "file": str(path)}

@@ -42,7 +42,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory 
 ARGUMENTS = {
     "state": {
         "type": "str",
-        "choices": ["begun", "entered", "finished", "closed", "aborted", "fenced", "listed"],
+        "choices": ["started", "entered", "finished", "closed", "aborted", "fenced", "listed"],
         "required": True,
     },
     "secrets": {"type": "list", "elements": "str", "default": []},
@@ -74,7 +74,7 @@ class ActionModule(ActionBase):
         )
         arguments = json.loads(json.dumps(validated))  # convert to plain strings
         variables = task_vars or {}
-        if arguments["state"] in ("begun", "aborted") and (
+        if arguments["state"] in ("started", "aborted") and (
             absent := Inventory(variables, self._templar).omitted_hosts()
         ):
             raise AnsibleActionFail(
@@ -138,17 +138,17 @@ class ActionModule(ActionBase):
         at_phase = {
             path: s for path, s in owned.items() if secrets_rotation.remaining(s)[:1] == ((phase,) if phase else ())
         }
-        if state in ("begun", "aborted"):
+        if state in ("started", "aborted"):
             selected = secrets_rotation.select_secrets(
                 held, named, run.now, _managed_secrets(), only_due=arguments["due"]
             )
         else:
             selected = at_phase
         rotation = uuid.uuid4().hex[:12]
-        authority = _new_ca_values(selected, held, arguments["secrets"], site, run.now) if state == "begun" else {}
+        authority = _new_ca_values(selected, held, arguments["secrets"], site, run.now) if state == "started" else {}
 
         def change(path: str, secret: Secret) -> Secret:
-            if state == "begun":
+            if state == "started":
                 value = "" if secret.journal else authority.get(path) or generate(secret.policy or Policy())
                 return secrets_rotation.begin(path, secret, value, rotation, run)
             if state == "aborted":
@@ -197,7 +197,7 @@ class ActionModule(ActionBase):
 def _managed_secrets() -> frozenset[str]:
     """Return the secrets that one of the collection's services applies in its `rotate` entry point."""
     services = catalogue.load(check=False).services.values()
-    return frozenset(f"{s.name}/{secret.name}" for s in services if "rotate" in s.verbs for secret in s.secrets)
+    return frozenset(f"{s.name}/{secret.name}" for s in services if "rotate" in s.operations for secret in s.secrets)
 
 
 def _apply_change(store: Store, chosen: Mapping[str, Secret], change: Change, *, check: bool) -> dict[str, Secret]:

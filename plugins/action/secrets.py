@@ -33,7 +33,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 ARGUMENTS = {
     "extra": {"type": "dict", "default": {}},
-    "give_up": {"type": "list", "elements": "str", "default": []},
+    "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
 }
 
 
@@ -54,7 +54,7 @@ class ActionModule(ActionBase):
             extra = json.loads(json.dumps(arguments["extra"]))  # the backend's YAML dumper needs plain strings
             declared = declared_policies(variables["groups"], extra)
             store = open_store(variables, self._templar, self._loader)
-            self._check_for_lost_secrets(store, declared, variables, arguments["give_up"])
+            self._check_for_lost_secrets(store, declared, variables, arguments["confirm_data_loss"])
             site = str(self._templar.template(variables.get("site_name")) or "holdfast")
             created: list[str] = []
             changed = False

@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import know
 
 OWNER, NAME = "base", "ssh_host_keys"
 ARGUMENTS = {
-    "state": {"type": "str", "choices": ["present", "tried", "served", "trimmed"], "default": "present"},
+    "state": {"type": "str", "choices": ["present", "tested", "served", "trimmed"], "default": "present"},
     "known_hosts": {"type": "list", "elements": "path", "default": []},
 }
 

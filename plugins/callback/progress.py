@@ -21,11 +21,12 @@ description:
   - A round trip is one module execution on a host. A result may report its own count as C(round_trips).
   - Under C(ansible-runner), this is the base class of the runner's callback, and it does not move the cursor.
 options:
-  figures:
+  stats_file:
     description: File to which the statistics of the table are written as JSON.
     type: path
     env:
-      - name: HOLDFAST_FIGURES
+      - name: HOLDFAST_FIGURES  # deprecated
+      - name: HOLDFAST_STATS_FILE
 extends_documentation_fragment:
   - result_format_callback
 requirements:
@@ -220,7 +221,7 @@ class CallbackModule(CallbackBase):
         self._clean_results(data, "debug")
         visible = {key: value for key, value in data.items() if not key.startswith("_ansible_")}
         text = visible["msg"] if "msg" in visible else self._dump_results(visible, indent=4)
-        self._print_result("says", result, C.COLOR_OK, lines=progress.as_lines(text))
+        self._print_result("message", result, C.COLOR_OK, lines=progress.as_lines(text))
 
     def _print_diff(self, result: Any) -> None:
         if not self._diff_wanted:
@@ -292,6 +293,6 @@ class CallbackModule(CallbackBase):
         for number, line in enumerate(self._tally.table()):
             has_failures = "FAILED" in line or "UNREACHABLE" in line
             self._print(line, C.COLOR_ERROR if has_failures else C.COLOR_HIGHLIGHT if number == 0 else None)
-        if statistics_file := self.get_option("figures"):
+        if statistics_file := self.get_option("stats_file"):
             text = json.dumps(self._tally.statistics(), indent=2, sort_keys=True)
             Path(statistics_file).write_text(f"{text}\n", encoding="utf-8")

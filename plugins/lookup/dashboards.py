@@ -37,7 +37,7 @@ _raw:
   sample:
     - - name: etcd
         title: etcd
-        panels: [{title: Leader, shows: 0 where a member has none, unit: count, query: etcd_server_has_leader}]
+        panels: [{title: Leader, description: 0 where a member has none, unit: count, query: etcd_server_has_leader}]
 """
 
 from collections.abc import Sequence

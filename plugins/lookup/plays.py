@@ -48,11 +48,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 class LookupModule(LookupBase):
-    """`lookup('holdfast.platform.plays', verb)`."""
+    """`lookup('holdfast.platform.plays', operation)`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:  # noqa: ARG002
         """Write the playbook and return its path. Ansible reads playbooks before any task runs."""
-        (verb,) = terms
+        (operation,) = terms
         warm.up()
         all_groups = (variables or {}).get("groups", {})
         # If a controller omitted a whole pool, the site may have a service whose group is empty.
@@ -61,19 +61,21 @@ class LookupModule(LookupBase):
         tags = context.CLIARGS.get("tags", ())
         try:
             services = catalogue.load()
-            selected = plays.selected(self._templar.template((variables or {}).get("site_service")), services, verb)
-            text = plays.text(verb, services, tags, groups, selected)
+            selected = plays.selected(
+                self._templar.template((variables or {}).get("site_service")), services, operation
+            )
+            text = plays.text(operation, services, tags, groups, selected)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         if (
-            verb in plays.EXPLICIT_OPERATIONS
+            operation in plays.EXPLICIT_OPERATIONS
             and not selected
             and set(tags) <= {"all"}
             and not context.CLIARGS.get("syntax")
         ):
-            Display().warning(f"no service is selected, so {verb} does nothing; add -e site_service=NAME")
-        if verb == "main":
+            Display().warning(f"no service is selected, so {operation} does nothing; add -e site_service=NAME")
+        if operation == "main":
             plays.DEPLOYED.update(selected or services.services)
-        path = Path(constants.DEFAULT_LOCAL_TMP, f"{verb}.yml")
+        path = Path(constants.DEFAULT_LOCAL_TMP, f"{operation}.yml")
         path.write_text(text, encoding="utf-8")
         return [str(path)]

@@ -26,35 +26,35 @@ attributes:
 options:
   state:
     description:
-      - V(looked) inspects the host and returns the findings. A host that cannot be inspected is also a finding.
-      - V(told) prints the findings for all hosts of the play in one table. Use it with C(run_once).
-      - V(ours) fails if the host has data from a server that the site does not manage. Use it before operations that
+      - V(inspected) inspects the host and returns the findings. A host that cannot be inspected is also a finding.
+      - V(reported) prints the findings for all hosts of the play in one table. Use it with C(run_once).
+      - V(managed) fails if the host has data from a server that the site does not manage. Use it before operations that
         would mistake that server for a member. Unreachable hosts are left for the operation to handle.
     type: str
-    choices: [looked, told, ours]
+    choices: [inspected, reported, managed]
     default: looked
   service:
-    description: With O(state=ours), the service whose data is checked. Defaults to all services of the host.
+    description: With O(state=managed), the service whose data is checked. Defaults to all services of the host.
     type: str
     default: ''
-  founding:
+  bootstrap:
     description:
       - Whether the assessment precedes a deployment. If so, a host that already has all its services is not inspected,
         and an unreachable host drops out of the run. The task fails if anything would be lost. Otherwise the table
         lists only the C(in the way) findings.
     type: bool
     default: false
-  found:
-    description: The results of V(looked), by host. Used with O(state=told).
+  findings:
+    description: The results of V(inspected), by host. Used with O(state=reported).
     type: dict
     default: {}
-  give_up:
-    description: The data losses to confirm, by their names in RV(rows). Used with O(state=told).
+  confirm_data_loss:
+    description: The data losses to confirm, by their names in RV(rows). Used with O(state=reported).
     type: list
     elements: str
     default: []
   adopt:
-    description: The servers whose data the deployment adopts, by their names in RV(rows). Used with O(state=told).
+    description: The servers whose data the deployment adopts, by their names in RV(rows). Used with O(state=reported).
     type: list
     elements: str
     default: []
@@ -84,8 +84,8 @@ EXAMPLES = r"""
 
 - name: Report the findings
   holdfast.platform.assess:
-    state: told
-    found: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'assess_found'))) }}"
+    state: reported
+    findings: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'assess_found'))) }}"
   run_once: true
 """
 
@@ -93,30 +93,30 @@ RETURN = r"""
 rows:
   description:
     - The findings, most severe first. C(effect) is the effect of a deployment, C(what) is the finding, and C(way) is
-      the remedy. C(loss) is the name to pass in O(give_up) to confirm the loss, or empty if nothing would be lost.
+      the remedy. C(loss) is the name to pass in O(confirm_data_loss) to confirm the loss, or empty if nothing would be lost.
       C(adoptable) is whether O(adopt) also accepts that name.
   type: list
   elements: dict
-  returned: when O(state=looked)
+  returned: when O(state=inspected)
 known:
   description: The services that Holdfast already manages on the host.
   type: list
   elements: str
-  returned: when O(state=looked) and the host could be inspected
+  returned: when O(state=inspected) and the host could be inspected
 name:
   description: The host name, or an empty string if it would change at the next boot.
   type: str
-  returned: when O(state=looked) and the host could be inspected
+  returned: when O(state=inspected) and the host could be inspected
 packages:
   description:
     - C(names) and C(before) for M(holdfast.platform.packages), to install the packages of all new services in one
       transaction.
   type: dict
-  returned: when O(state=looked) and O(founding=true), and the host gets a new service
+  returned: when O(state=inspected) and O(bootstrap=true), and the host gets a new service
 seen:
   description: The facts collected from the host.
   type: dict
-  returned: when O(state=looked) and the host gets a new service
+  returned: when O(state=inspected) and the host gets a new service
 """
 
 from ansible.module_utils.basic import AnsibleModule
@@ -128,11 +128,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import res
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["looked", "told", "ours"], "default": "looked"},
+            "state": {"type": "str", "choices": ["inspected", "reported", "managed"], "default": "inspected"},
             "service": {"type": "str", "default": ""},
-            "founding": {"type": "bool", "default": False},
-            "found": {"type": "dict", "default": {}},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "bootstrap": {"type": "bool", "default": False},
+            "findings": {"type": "dict", "default": {}},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
             "adopt": {"type": "list", "elements": "str", "default": []},
             "services": {"type": "dict", "default": {}},
             "peers": {"type": "list", "elements": "str", "default": []},
@@ -141,14 +141,14 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    if params["state"] != "looked":
+    if params["state"] != "inspected":
         module.fail_json(msg=f"state {params['state']} requires the action plugin; call this module from a task")
     managed = collect.managed_services()
     new = {name: service for name, service in params["services"].items() if name not in managed}
     result = {"changed": False, "known": managed, "name": collect.hostname()}
     if params["key"]:
         result["settled"] = result_cache.valid_entries(params["key"])
-    if params["founding"] and not new:
+    if params["bootstrap"] and not new:
         module.exit_json(**result)
     module.exit_json(**result, seen=collect.collect_facts(new, params["peers"]))
 

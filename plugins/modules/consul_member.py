@@ -12,7 +12,7 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - O(state=formed) bootstraps a new cluster and must run on all its servers at once. A server that already belongs to a
+  - O(state=bootstrapped) bootstraps a new cluster and must run on all its servers at once. A server that already belongs to a
     cluster is left unchanged.
   - O(state=absent) removes a stopped or dead server or agent from the cluster.
 extends_documentation_fragment:
@@ -37,7 +37,7 @@ options:
   state:
     description: Whether to bootstrap the cluster or to remove the member.
     type: str
-    choices: [formed, absent]
+    choices: [bootstrapped, absent]
     required: true
   unit:
     description: The systemd unit of the server.
@@ -125,7 +125,7 @@ def main() -> None:
             **ACCESS,
             "name": {"type": "str", "required": True},
             "kind": {"type": "str", "choices": ["server", "agent"], "default": "server"},
-            "state": {"type": "str", "choices": ["formed", "absent"], "required": True},
+            "state": {"type": "str", "choices": ["bootstrapped", "absent"], "required": True},
             "unit": {"type": "str", "default": "consul.service"},
             "timeout": {"type": "int", "default": 120},
         },
@@ -134,7 +134,7 @@ def main() -> None:
     params = module.params
     action = (
         bootstrap_server
-        if params["state"] == "formed"
+        if params["state"] == "bootstrapped"
         else {"server": remove_server, "agent": remove_agent}[params["kind"]]
     )
     try:

@@ -35,7 +35,7 @@ options:
     description: The service's backup settings file.
     type: path
     required: true
-  copy:
+  backup:
     description: The backup to restore, as selected by M(holdfast.platform.restic).
     type: dict
     required: true
@@ -60,7 +60,7 @@ EXAMPLES = r"""
   holdfast.platform.consul_restore:
     state: prepared
     settings: /etc/holdfast/backup/consul/settings.json
-    copy: "{{ chosen.chosen }}"
+    backup: "{{ chosen.chosen }}"
     token: 20261121T100000
     members: {data-a1: "https://10.77.1.11:8501"}
     ca: /etc/holdfast/ca.crt
@@ -153,7 +153,7 @@ def main() -> None:
             **ACCESS,
             "state": {"type": "str", "choices": ["prepared", "restored"], "required": True},
             "settings": {"type": "path", "required": True},
-            "copy": {"type": "dict", "required": True},
+            "backup": {"type": "dict", "required": True},
             "named": {"type": "bool", "default": True},
             "token": {"type": "str", "required": True, "no_log": False},
             "timeout": {"type": "int", "default": 120},
@@ -162,7 +162,7 @@ def main() -> None:
     )
     params = module.params
     try:
-        settings, backup = restic.load(params["settings"]), restic.StoredBackup.of(params["copy"])
+        settings, backup = restic.load(params["settings"]), restic.StoredBackup.of(params["backup"])
         directory = settings.home / "restore" / backup.id
         previous_state = settings.home / f"before-{params['token']}.snap"
         with restore_lock("consul"):

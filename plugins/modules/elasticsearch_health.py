@@ -24,7 +24,7 @@ options:
         tolerates mixed versions and replicas that wait for an upgraded member.
     type: str
     default: ''
-  patience:
+  timeout:
     description: Seconds to wait for problems to clear, such as shards recovering on a restarted member.
     type: int
     default: 15
@@ -83,13 +83,13 @@ def main() -> None:
         argument_spec={
             **elasticsearch.ACCESS,
             "becomes": {"type": "str", "default": ""},
-            "patience": {"type": "int", "default": 15},
+            "timeout": {"type": "int", "default": 15},
         },
         supports_check_mode=True,
     )
     params: dict[str, Any] = module.params
     client = elasticsearch.create_client(params)
-    problems = until(lambda: find_problems(client, params["becomes"], check=module.check_mode), params["patience"], 1)
+    problems = until(lambda: find_problems(client, params["becomes"], check=module.check_mode), params["timeout"], 1)
     if problems:
         module.fail_json(msg=f"Elasticsearch: {'; '.join(problems)}", problems=problems)
     try:

@@ -12,7 +12,7 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Restarts a member that has never joined a cluster, so that it bootstraps one with O(founders). The run must query
+  - Restarts a member that has never joined a cluster, so that it bootstraps one with O(initial_masters). The run must query
     all members first, as M(holdfast.platform.elasticsearch_state) does.
   - A member that is already in a cluster is left alone.
   - Does not stop a member. Use M(holdfast.platform.member) for that, between O(state=leaving) and O(state=absent).
@@ -38,7 +38,7 @@ options:
     type: str
     choices: [present, leaving, absent]
     default: present
-  founders:
+  initial_masters:
     description: Names of all master-eligible members. Required with O(state=present).
     type: list
     elements: str
@@ -56,7 +56,7 @@ EXAMPLES = r"""
 - name: Bootstrap the cluster
   holdfast.platform.elasticsearch_member:
     name: "{{ inventory_hostname }}"
-    founders: [data-a1, data-b1, data-c1]
+    initial_masters: [data-a1, data-b1, data-c1]
     members: {data-a1: "https://10.77.1.11:9200"}
     ca: /etc/elasticsearch/pki/ca.crt
     user: holdfast
@@ -92,7 +92,7 @@ def apply_state(client: elasticsearch.Client, params: dict[str, Any], *, check: 
         }
     view = elasticsearch.get_view(client, name)
     if view.alone and not check:
-        bootstrap.bootstrap_cluster(params["unit"], params["founders"])
+        bootstrap.bootstrap_cluster(params["unit"], params["initial_masters"])
         bootstrap.wait_for_master(client, name, params["timeout"])
     return {"changed": view.alone}
 
@@ -103,11 +103,11 @@ def main() -> None:
             **elasticsearch.ACCESS,
             "name": {"type": "str", "required": True},
             "state": {"type": "str", "choices": ["present", "leaving", "absent"], "default": "present"},
-            "founders": {"type": "list", "elements": "str"},
+            "initial_masters": {"type": "list", "elements": "str"},
             "unit": {"type": "str", "default": "elasticsearch.service"},
             "timeout": {"type": "int", "default": 300},
         },
-        required_if=[("state", "present", ("founders",))],
+        required_if=[("state", "present", ("initial_masters",))],
         supports_check_mode=True,
     )
     try:

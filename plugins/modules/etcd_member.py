@@ -12,11 +12,11 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=asked), only reports the host's membership state, based on its data directory and the live cluster.
+  - With O(state=inspected), only reports the host's membership state, based on its data directory and the live cluster.
   - With O(state=present), a host without data joins the live cluster as a learner, and is promoted once it has caught
     up. A stale member with the same name or address is replaced. The join is refused while another member is
     unreachable, because an additional voter would raise the quorum.
-  - With O(state=formed), a host without data starts as an initial member of a new cluster of O(members). Use this only
+  - With O(state=bootstrapped), a host without data starts as an initial member of a new cluster of O(members). Use this only
     if no member of the cluster has data.
   - With O(state=absent), the member O(name) is removed, whether it is up or down. A leader first transfers its
     leadership. The removal is refused unless a majority of the other members responds. Run it on any host that can
@@ -34,7 +34,7 @@ options:
   state:
     description: The operation to perform.
     type: str
-    choices: [asked, present, formed, absent]
+    choices: [inspected, present, bootstrapped, absent]
     default: asked
   name:
     description: Name of this member.
@@ -145,17 +145,17 @@ def ensure_member(module: AnsibleModule, client: Client) -> dict[str, Any]:
     # A majority of this run's hosts may already have bootstrapped the cluster, with this host as a member.
     actionable_by_state = {
         "present": (rules.JOINABLE, rules.LEARNER) if queried else (rules.UNFORMED,),
-        "formed": (rules.UNFORMED, rules.JOINABLE),
+        "bootstrapped": (rules.UNFORMED, rules.JOINABLE),
     }
     actionable = actionable_by_state.get(params["state"], ())
-    if params["state"] == "formed" and membership == rules.JOINABLE:
+    if params["state"] == "bootstrapped" and membership == rules.JOINABLE:
         rules.check_bootstrapped(identity, live or ())
     if membership in actionable and not module.check_mode:
-        if params["state"] == "formed":
+        if params["state"] == "bootstrapped":
             start(module, "new", ",".join(f"{name}={url}" for name, url in sorted(params["members"].items())))
         elif membership == rules.JOINABLE:
             join(module, client, identity, live or [])
-        if params["state"] != "formed":
+        if params["state"] != "bootstrapped":
             rules.promote(client, identity, params["timeout"])
     return {
         "changed": membership in actionable,
@@ -174,7 +174,11 @@ def leave(module: AnsibleModule, client: Client) -> dict[str, Any]:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["asked", "present", "formed", "absent"], "default": "asked"},
+            "state": {
+                "type": "str",
+                "choices": ["inspected", "present", "bootstrapped", "absent"],
+                "default": "inspected",
+            },
             "name": {"type": "str", "required": True},
             "peer_url": {"type": "str"},
             "members": {"type": "dict", "default": {}},
@@ -184,7 +188,7 @@ def main() -> None:
             "timeout": {"type": "int", "default": 120},
             **ACCESS,
         },
-        required_if=[("state", state, ["peer_url"]) for state in ("asked", "present", "formed")],
+        required_if=[("state", state, ["peer_url"]) for state in ("inspected", "present", "bootstrapped")],
         supports_check_mode=True,
     )
     params = module.params

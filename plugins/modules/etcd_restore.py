@@ -41,7 +41,7 @@ options:
     description: Path to the service's backup settings.
     type: path
     default: /etc/holdfast/backup/etcd.json
-  copy:
+  backup:
     description: The selected backup, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
@@ -84,7 +84,7 @@ EXAMPLES = r"""
 - name: Prepare the restored data
   holdfast.platform.etcd_restore:
     state: prepared
-    copy: "{{ __etcd_copy.chosen }}"
+    backup: "{{ __etcd_copy.chosen }}"
     name: data-a1
     members: {data-a1: "https://10.77.1.11:2380"}
     token: north-etcd-20261121T100000
@@ -137,7 +137,7 @@ class Restore:
         self.given, self.dry = params, module.check_mode
         self.plan = rules.Plan(params["name"], params["members"], params["token"], Path(params["data_dir"]))
         self.settings = restic.load(params["settings"])
-        self.copy = restic.StoredBackup.of(params["copy"])
+        self.copy = restic.StoredBackup.of(params["backup"])
         self.place = self.settings.home / "restore" / self.copy.id
 
     def client(self, user: str | None = None, password: str | None = None) -> Client:
@@ -180,7 +180,7 @@ def main() -> None:
         argument_spec={
             "state": {"type": "str", "choices": ["prepared", "swapped", "settled", "opened"], "required": True},
             "settings": {"type": "path", "default": "/etc/holdfast/backup/etcd.json"},
-            "copy": {"type": "dict", "required": True},
+            "backup": {"type": "dict", "required": True},
             "name": {"type": "str", "required": True},
             "members": {"type": "dict", "required": True},
             "token": {"type": "str", "required": True, "no_log": False},

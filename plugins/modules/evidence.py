@@ -54,7 +54,7 @@ options:
     type: list
     elements: str
     default: []
-  figures:
+  metrics:
     description: Metrics by name. Each is a number (seconds or bytes), a boolean or a line of at most 200 characters.
     type: dict
     default: {}
@@ -106,7 +106,7 @@ EXAMPLES = r"""
     operation: backup
     service: postgresql
     outcome: succeeded
-    figures: {bytes: 1048576, label: 20261121-120000F}
+    metrics: {bytes: 1048576, label: 20261121-120000F}
   run_once: true
 """
 
@@ -147,7 +147,7 @@ def main() -> None:
             "outcome": {"type": "str", "choices": ["started", "succeeded", "failed"]},
             "id": {"type": "str"},
             "hosts": {"type": "list", "elements": "str", "default": []},
-            "figures": {"type": "dict", "default": {}},
+            "metrics": {"type": "dict", "default": {}},
             "reasons": {"type": "dict", "default": {}},
             "unreachable": {"type": "list", "elements": "str", "default": []},
             "witnessed": {"type": "dict", "default": {}},

@@ -50,7 +50,7 @@ options:
         description: Regular expression that at least one line of the output must match.
         type: str
         required: true
-      says:
+      failure_message:
         description: The error message if the check fails.
         type: str
         required: true
@@ -78,7 +78,7 @@ options:
       key:
         description: Client private key file.
         type: path
-      says:
+      failure_message:
         description: The error message if the request fails.
         type: str
         required: true
@@ -90,7 +90,7 @@ EXAMPLES = r"""
     units: [ssh.service]
     settings: {net.ipv4.tcp_syncookies: 1}
     checks:
-      - {argv: [sshd, -T], expect: ^passwordauthentication no$, says: sshd takes passwords}
+      - {argv: [sshd, -T], expect: ^passwordauthentication no$, failure_message: sshd takes passwords}
 """
 
 RETURN = r"""
@@ -124,7 +124,7 @@ def main() -> None:
                 "options": {
                     "argv": {"type": "list", "elements": "str", "required": True},
                     "expect": {"type": "str", "required": True},
-                    "says": {"type": "str", "required": True},
+                    "failure_message": {"type": "str", "required": True},
                 },
             },
             "certificates": {"type": "path"},
@@ -137,7 +137,7 @@ def main() -> None:
                     "ca": {"type": "path"},
                     "certificate": {"type": "path"},
                     "key": {"type": "path"},
-                    "says": {"type": "str", "required": True},
+                    "failure_message": {"type": "str", "required": True},
                 },
             },
         },
@@ -154,7 +154,7 @@ def main() -> None:
         problems.append(str(error))
     problems += checks.evaluate_settings(params["settings"], checks.read_setting)
     for entry in params["checks"]:
-        check = checks.Check(tuple(entry["argv"]), entry["expect"], entry["says"])
+        check = checks.Check(tuple(entry["argv"]), entry["expect"], entry["failure_message"])
         problems += filter(None, [checks.evaluate_check(check, checks.run_check(check))])
     for path in sorted(Path(params["certificates"]).glob("*/*.crt")) if params["certificates"] else []:
         if path.name != "ca.crt":
@@ -162,7 +162,7 @@ def main() -> None:
             problems += filter(None, [checks.evaluate_certificate(str(path), dates, time.time())])
     for entry in params["urls"]:
         reason = member.probe(member.Ready(entry["url"], entry["ca"], entry["certificate"], entry["key"]))
-        problems += [f"{entry['says']} ({reason})"] if reason else []
+        problems += [f"{entry['failure_message']} ({reason})"] if reason else []
     if problems:
         module.fail_json(msg="; ".join(problems), problems=problems)
     module.exit_json(changed=False, problems=[])

@@ -31,7 +31,7 @@ options:
     description: Path of the service's backup settings file.
     type: path
     default: /etc/holdfast/backup/kubernetes/settings.json
-  copy:
+  backup:
     description: The backup to test, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
@@ -47,12 +47,12 @@ EXAMPLES = r"""
 - name: Select the latest backup
   holdfast.platform.restic:
     settings: /etc/holdfast/backup/kubernetes/settings.json
-    state: chosen
+    operation: select
   register: newest
 
 - name: Test the backup
   holdfast.platform.kubernetes_drill:
-    copy: "{{ newest.chosen }}"
+    backup: "{{ newest.chosen }}"
 """
 
 RETURN = r"""
@@ -79,13 +79,13 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "settings": {"type": "path", "default": "/etc/holdfast/backup/kubernetes/settings.json"},
-            "copy": {"type": "dict", "required": True},
+            "backup": {"type": "dict", "required": True},
             "timeout": {"type": "int", "default": 180},
         },
     )
     params = module.params
     try:
-        settings, backup = restic.load(params["settings"]), restic.StoredBackup.of(params["copy"])
+        settings, backup = restic.load(params["settings"]), restic.StoredBackup.of(params["backup"])
         directory = settings.home / "drill" / backup.id
         with restore_lock("kubernetes"):
             try:

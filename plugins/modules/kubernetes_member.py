@@ -18,7 +18,7 @@ description:
     configuration is updated.
   - Every member trusts the CAs in O(ca), the first of which is the signing CA. Certificates issued by another CA are
     renewed; the kubelet renews its own.
-  - With O(state=founded), the host bootstraps a cluster. Use this only if no control plane node has a cluster.
+  - With O(state=bootstrapped), the host bootstraps a cluster. Use this only if no control plane node has a cluster.
   - With O(state=joined), the host joins the live cluster. A control plane node replaces any node of the same name that
     lost its data. Its join is refused while an etcd member does not respond.
   - With O(state=absent), resets a host that was removed from the cluster. Its etcd data is moved to the C(removed)
@@ -37,7 +37,7 @@ options:
   state:
     description: The operation to perform.
     type: str
-    choices: [present, founded, joined, absent]
+    choices: [present, bootstrapped, joined, absent]
     default: present
   name:
     description: Name of the node.
@@ -221,7 +221,7 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
         return result
     if not check:
         kubeadm = kubernetes_kubeadm.Kubeadm(params["config"])
-        if params["state"] == "founded":
+        if params["state"] == "bootstrapped":
             if membership not in (kubernetes_kubeadm.UNFORMED, kubernetes_kubeadm.BOOTSTRAPPING):
                 raise Failed(f"{params['name']} cannot bootstrap a cluster: one already exists; rerun to join it")
             kubeadm.bootstrap()
@@ -242,7 +242,7 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["present", "founded", "joined", "absent"], "default": "present"},
+            "state": {"type": "str", "choices": ["present", "bootstrapped", "joined", "absent"], "default": "present"},
             "name": {"type": "str", "required": True},
             "address": {"type": "str"},
             "config": {"type": "str"},
@@ -265,7 +265,7 @@ def main() -> None:
             ("control_plane", True, ["guard"]),
             *(
                 ("state", state, ["address", "config", "server", "servers"])
-                for state in ("present", "founded", "joined")
+                for state in ("present", "bootstrapped", "joined")
             ),
         ],
         supports_check_mode=True,

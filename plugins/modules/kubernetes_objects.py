@@ -17,7 +17,7 @@ description:
   - A set is an ApplySet (KEP-3659). Members that are no longer declared are deleted. Unmanaged objects are preserved,
     even if they were copied with the set's label. An object that belongs to another set is refused.
   - A namespace that is no longer declared but contains unmanaged objects is left unchanged, with all its contents,
-    until it is listed in O(give_up). The same applies to a CustomResourceDefinition (CRD) with unmanaged objects, and
+    until it is listed in O(confirm_data_loss). The same applies to a CustomResourceDefinition (CRD) with unmanaged objects, and
     to a claimed volume. The task continues with a warning.
   - Namespaces and CRDs are applied first, and admission webhooks last. Deployments wait up to a minute for nodes to
     become ready, because pods stay on the node where they are first scheduled.
@@ -51,7 +51,7 @@ options:
     description: Seconds to wait for the objects to become ready. V(0) disables waiting.
     type: int
     default: 300
-  give_up:
+  confirm_data_loss:
     description:
       - Confirms data loss for these objects, which are deleted with all unmanaged objects in them. Examples are
         V(namespace/shop) and V(definition/widgets.test).
@@ -130,7 +130,7 @@ def main() -> None:
             "objects": {"type": "list", "elements": "dict", "required": True},
             **ARGUMENTS,
             "wait": {"type": "int", "default": 300},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
         no_log=True,  # keeps the arguments out of the host's journal
@@ -147,7 +147,7 @@ def main() -> None:
             Apply(client, params["name"], params["namespace"]),
             substitute_version(client, params["objects"]),
         )
-        outcome = apply.run(objects, check=module.check_mode, give_up=params["give_up"])
+        outcome = apply.run(objects, check=module.check_mode, confirm_data_loss=params["confirm_data_loss"])
         for reason in outcome.kept:
             module.warn(reason)
         if module.check_mode:

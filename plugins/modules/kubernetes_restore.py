@@ -40,7 +40,7 @@ options:
     description: Path of the service's backup settings file.
     type: path
     default: /etc/holdfast/backup/kubernetes/settings.json
-  copy:
+  backup:
     description: The backup to restore, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
@@ -129,7 +129,7 @@ class Restore:
             raise Failed("nothing was changed: this host has no etcd member; deploy the site first")
         self.plan = etcd_restore.Plan(params["name"], params["members"], params["token"], Path(data))
         self.settings = restic.load(params["settings"])
-        self.copy = restic.StoredBackup.of(params["copy"])
+        self.copy = restic.StoredBackup.of(params["backup"])
         self.place = self.settings.home / "restore" / self.copy.id
 
     def prepared(self) -> dict[str, Any]:
@@ -175,7 +175,7 @@ def main() -> None:
         argument_spec={
             "state": {"type": "str", "choices": ["prepared", "closed", "swapped", "opened"], "required": True},
             "settings": {"type": "path", "default": "/etc/holdfast/backup/kubernetes/settings.json"},
-            "copy": {"type": "dict", "required": True},
+            "backup": {"type": "dict", "required": True},
             "name": {"type": "str", "required": True},
             "members": {"type": "dict", "required": True},
             "token": {"type": "str", "required": True, "no_log": False},

@@ -13,7 +13,7 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Used during a rotation of the service account signing key, once all API servers sign with the new key.
-  - With O(state=asked), restarts this node's kubelet if any pod has a token signed by a key in O(old). Pods keep
+  - With O(state=requested), restarts this node's kubelet if any pod has a token signed by a key in O(old). Pods keep
     running.
   - With O(state=renewed), waits until no pod on this node has such a token and applications have read their new tokens.
   - With O(state=reissued), reissues the tokens stored in Secrets. Run this step on a control plane node.
@@ -30,7 +30,7 @@ options:
   state:
     description: The step to run.
     type: str
-    choices: [asked, renewed, reissued]
+    choices: [requested, renewed, reissued]
     required: true
   old:
     description: Public keys that are being retired, each in PEM format.
@@ -46,7 +46,7 @@ options:
 EXAMPLES = r"""
 - name: Restart kubelets to fetch new tokens
   holdfast.platform.kubernetes_tokens:
-    state: asked
+    state: requested
     old: ["{{ old_public_key }}"]
 """
 
@@ -72,7 +72,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["asked", "renewed", "reissued"], "required": True},
+            "state": {"type": "str", "choices": ["requested", "renewed", "reissued"], "required": True},
             "old": {"type": "list", "elements": "str", "required": True},
             "timeout": {"type": "int", "default": 420},
             **ARGUMENTS,
@@ -86,7 +86,7 @@ def main() -> None:
             client = Client(read_kubeconfig(params["kubeconfig"]))
             secrets = tokens.reissue(client, old, params["timeout"], check=check)
             module.exit_json(changed=bool(secrets), secrets=secrets)
-        if params["state"] == "asked":
+        if params["state"] == "requested":
             module.exit_json(changed=tokens.refresh(old, check=check))
         if not check:
             tokens.wait(old, params["timeout"])

@@ -12,7 +12,7 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - With O(state=judged), a control plane node reads the cluster's versions and reports what needs an upgrade. If the
+  - With O(state=checked), a control plane node reads the cluster's versions and reports what needs an upgrade. If the
     cluster cannot be upgraded to O(version), the module fails with all the reasons.
   - With O(state=control_plane), upgrades this node's static pods to O(version), one control plane node at a time under
     O(guard). The binaries of O(version) must be on the host, but need not be active.
@@ -33,7 +33,7 @@ options:
   state:
     description: The step to run.
     type: str
-    choices: [judged, control_plane, cluster, node]
+    choices: [checked, control_plane, cluster, node]
     required: true
   version:
     description: Target version, such as V(v1.36.3).
@@ -49,7 +49,7 @@ options:
     description: The kubeadm configuration as YAML, for O(state=control_plane) and O(state=cluster).
     type: str
   servers:
-    description: Base URLs of all API servers, for O(state=judged).
+    description: Base URLs of all API servers, for O(state=checked).
     type: list
     elements: str
     default: []
@@ -64,7 +64,7 @@ seealso:
 EXAMPLES = r"""
 - name: Check the upgrade path
   holdfast.platform.kubernetes_upgrade:
-    state: judged
+    state: checked
     version: v1.36.3
     servers: [https://10.78.1.11:6443, https://10.78.2.11:6443, https://10.78.3.11:6443]
   register: versions
@@ -75,16 +75,16 @@ control_planes:
   description: API servers that are not at the target version.
   type: list
   elements: str
-  returned: with O(state=judged)
+  returned: with O(state=checked)
 nodes:
   description: Nodes whose kubelet is not at the target version, or that an upgrade left drained.
   type: list
   elements: str
-  returned: with O(state=judged)
+  returned: with O(state=checked)
 due:
   description: Whether any component needs an upgrade.
   type: bool
-  returned: with O(state=judged)
+  returned: with O(state=checked)
 steps:
   description: Steps that were (or would be) performed on the control plane node.
   type: list
@@ -170,7 +170,7 @@ def upgrade_kubelet(module: AnsibleModule) -> dict[str, Any]:
 
 
 STATES = {
-    "judged": check_upgrade,
+    "checked": check_upgrade,
     "control_plane": upgrade_control_plane,
     "cluster": upgrade_cluster,
     "node": upgrade_kubelet,
@@ -190,7 +190,7 @@ def main() -> None:
             "timeout": {"type": "int", "default": 300},
         },
         required_if=[
-            ("state", "judged", ["servers"]),
+            ("state", "checked", ["servers"]),
             ("state", "control_plane", ["name", "address", "config", "guard"]),
             ("state", "cluster", ["config"]),
             ("state", "node", ["name"]),

@@ -20,7 +20,7 @@ description:
   - Preflight checks run before the server stops and report all problems at once, such as libraries missing from
     O(parameters), tablespaces, or too little disk space for the clone.
   - Server settings that are not in O(parameters) are carried over.
-  - On other hosts with an existing server, refuses to create a member until O(give_up) names that server. The server
+  - On other hosts with an existing server, refuses to create a member until O(confirm_data_loss) names that server. The server
     is then stopped, and its data is kept.
 extends_documentation_fragment:
   - holdfast.platform.guard
@@ -31,7 +31,7 @@ options:
     type: list
     elements: str
     default: []
-  founding:
+  bootstrap:
     description: Whether the cluster is being bootstrapped, meaning no member has data. Adoption requires this.
     type: bool
     required: true
@@ -55,7 +55,7 @@ options:
     description: Prefix of the cluster's Patroni keys in etcd, with a trailing slash.
     type: str
     required: true
-  give_up:
+  confirm_data_loss:
     description: Names for which permanent data loss is confirmed. This module uses C(<host>/postgresql).
     type: list
     elements: str
@@ -73,7 +73,7 @@ EXAMPLES = r"""
 - name: Adopt the existing server on data-a1
   holdfast.platform.postgresql_adopt:
     adopt: [data-a1/postgresql]
-    founding: true
+    bootstrap: true
     version: "17"
     stanza: lab
     bin_dir: /usr/lib/postgresql/17/bin
@@ -112,7 +112,7 @@ def stop_unmanaged_servers(module: AnsibleModule, own: str) -> bool:
     """Stop unmanaged servers if their loss is confirmed, and return whether any was running. Raises Failed."""
     servers = adopt.list_servers()
     losses = [data_loss.Loss(own, f"an unmanaged PostgreSQL server has data in {server.data}") for server in servers]
-    reasons = data_loss.unconfirmed(losses, module.params["give_up"])
+    reasons = data_loss.unconfirmed(losses, module.params["confirm_data_loss"])
     if reasons:
         raise Failed("; ".join(reasons))
     running = [server for server in servers if server.runs]
@@ -155,7 +155,7 @@ def execute(module: AnsibleModule) -> dict[str, Any]:
         return {"changed": stop_unmanaged_servers(module, local_name), "adopted": ""}
     if len(requested) > 1:
         raise Failed(f"a cluster can adopt only one server, but {', '.join(requested)} are listed for adoption")
-    if not params["founding"] or steps.running_leader(steps.cluster_members(params)):
+    if not params["bootstrap"] or steps.running_leader(steps.cluster_members(params)):
         raise Failed(
             f"{local_name} cannot be adopted: the cluster already has data. Migrate the server's data with pg_dump"
         )
@@ -182,13 +182,13 @@ def main() -> None:
         argument_spec={
             **recovery.OPTIONS,
             "adopt": {"type": "list", "elements": "str", "default": []},
-            "founding": {"type": "bool", "required": True},
+            "bootstrap": {"type": "bool", "required": True},
             "members": {"type": "dict", "default": {}},
             "version": {"type": "str", "required": True},
             "passwords": {"type": "dict", "default": {}, "no_log": True},
             "replication_user": {"type": "str", "default": "replicator"},
             "prefix": {"type": "str", "required": True},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
             "guard": guard_options.OPTION,
         },
         supports_check_mode=True,

@@ -27,7 +27,7 @@ options:
     description: Back up only to stores whose latest backup is too old or that have none.
     type: bool
     default: false
-  give_up:
+  confirm_data_loss:
     description:
       - Names for which permanent data loss is confirmed. This module uses C(postgresql/) followed by the identifier of
         another cluster that has backups in a store. Those backups are kept, and this cluster's are stored next to them.
@@ -98,7 +98,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "due": {"type": "bool", "default": False},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
             "timeout": {"type": "int", "default": 86400},
         },
         supports_check_mode=True,
@@ -106,7 +106,7 @@ def main() -> None:
     if module.check_mode:
         module.exit_json(changed=True)
     try:
-        for name in module.params["give_up"]:
+        for name in module.params["confirm_data_loss"]:
             kind, _, system = name.partition("/")
             if kind == "postgresql":
                 run(["runuser", "-u", "postgres", "--", SCRIPT, "give-up", system])

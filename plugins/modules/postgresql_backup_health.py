@@ -32,7 +32,7 @@ options:
     description: Recovery point objective (RPO), the seconds of commits that may be lost.
     type: int
     default: 300
-  patience:
+  timeout:
     description: Seconds to wait for the initial backup of a new cluster.
     type: int
     default: 180
@@ -87,13 +87,13 @@ def main() -> None:
         argument_spec={
             "every": {"type": "int", "required": True},
             "rpo": {"type": "int", "default": 300},
-            "patience": {"type": "int", "default": 180},
+            "timeout": {"type": "int", "default": 180},
         },
         supports_check_mode=True,
     )
     params = module.params
     try:
-        report = wait_for_report(params["patience"])
+        report = wait_for_report(params["timeout"])
     except (Failed, ValueError) as error:
         module.fail_json(
             msg=f"postgresql backups: {error}", problems=[str(error)], leader=False, no_way_back=str(error)

@@ -47,7 +47,7 @@ options:
     description: Whether commits wait for a standby.
     type: bool
     default: true
-  patience:
+  timeout:
     description: Seconds to wait for the cluster to become healthy before reporting a problem.
     type: int
     default: 15
@@ -150,7 +150,7 @@ def main() -> None:
             "patroni_urls": {"type": "list", "elements": "str", "required": True},
             "ca": {"type": "path", "required": True},
             "synchronous": {"type": "bool", "default": True},
-            "patience": {"type": "int", "default": 15},
+            "timeout": {"type": "int", "default": 15},
             "paths": {
                 "type": "list",
                 "elements": "dict",

@@ -25,7 +25,7 @@ extends_documentation_fragment:
 options:
   step:
     description:
-      - V(look) reports a member's state. V(plan) runs all checks and plans the restore. Neither changes anything,
+      - V(inspect) reports a member's state. V(plan) runs all checks and plans the restore. Neither changes anything,
         except that V(plan) makes the leader archive its WAL.
       - V(recover) restores a member and pauses at the target. V(stop) stops another member.
       - V(promote) ends recovery and starts Patroni on the member. V(rejoin) rejoins another member as a replica.
@@ -33,7 +33,7 @@ options:
       - Each step acquires the cluster lock, or reuses it if an earlier step of this run acquired it. V(release)
         releases the lock.
     type: str
-    choices: [look, plan, recover, stop, promote, rejoin, finish, abandon, release]
+    choices: [inspect, plan, recover, stop, promote, rejoin, finish, abandon, release]
     required: true
   port:
     description: Port of the server.
@@ -64,8 +64,8 @@ options:
   set:
     description: Label of the backup to restore. Defaults to the latest backup before the target.
     type: str
-  looks:
-    description: The results of V(look) from all members, for V(plan).
+  inspections:
+    description: The results of V(inspect) from all members, for V(plan).
     type: list
     elements: dict
     default: []
@@ -102,7 +102,7 @@ attributes:
 EXAMPLES = r"""
 - name: Inspect this member's data
   holdfast.platform.postgresql_restore:
-    step: look
+    step: inspect
     stanza: lab
     bin_dir: /usr/lib/postgresql/17/bin
     data_dir: /var/lib/postgresql/17/holdfast
@@ -115,7 +115,7 @@ RETURN = r"""
 look:
   description: The member's local state.
   type: dict
-  returned: for V(look)
+  returned: for V(inspect)
 operation:
   description: The operation record, with the phase, the backup, the durations and the recovery point reached.
   type: dict
@@ -152,7 +152,7 @@ def plan(module: AnsibleModule) -> dict[str, Any]:
     """Run all checks and plan the restore."""
     params = module.params
     target = choice.parse_target(**params["target"], now=datetime.now(timezone.utc))
-    states = [rules.load_member_state(one) for one in params["looks"]]
+    states = [rules.load_member_state(one) for one in params["inspections"]]
     leader = steps.running_leader(steps.cluster_members(params))
 
     def build_plan(stock: choice.Catalog) -> rules.Operation:
@@ -198,7 +198,7 @@ def run_step(module: AnsibleModule) -> dict[str, Any]:
             guard_options.lock(params["guard"]).release()
         return {"changed": False}
     with cluster_lock(module):
-        if step == "look":
+        if step == "inspect":
             return {"changed": False, "look": asdict(steps.inspect_member(params))}
         if step == "plan":
             return plan(module)
@@ -224,7 +224,7 @@ def apply_step(step: str, params: Mapping[str, Any]) -> dict[str, Any]:
 def main() -> None:
     """Run the module."""
     string = {"type": "str"}
-    choices = ["look", "plan", "recover", "stop", "promote", "rejoin", "finish", "abandon", "release"]
+    choices = ["inspect", "plan", "recover", "stop", "promote", "rejoin", "finish", "abandon", "release"]
     module = AnsibleModule(
         argument_spec={
             **server.OPTIONS,
@@ -244,7 +244,7 @@ def main() -> None:
                 },
             },
             "set": string,
-            "looks": {"type": "list", "elements": "dict", "default": []},
+            "inspections": {"type": "list", "elements": "dict", "default": []},
             "operation": {"type": "dict"},
             "system": string,
             "passwords": {"type": "dict", "default": {}, "no_log": True},
@@ -253,7 +253,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    if module.params["step"] not in ("look", "stop", "release"):
+    if module.params["step"] not in ("inspect", "stop", "release"):
         driver.require(module)
     with driver.report_errors(module):
         try:

@@ -37,14 +37,14 @@ options:
   state:
     description:
       - V(present) determines the membership state, and prepares a host that needs to join.
-      - V(formed) allows a host to bootstrap a cluster. Use it only when all members are V(unformed).
+      - V(bootstrapped) allows a host to bootstrap a cluster. Use it only when all members are V(unformed).
       - V(joined) joins a member that started without data to the cluster, and adds replicas of the under-replicated
         quorum queues and streams.
       - V(removable) fails if a queue that exists only on this member has messages or consumers, or cannot be queried.
       - V(rebalanced) distributes the leaders of quorum queues and streams across the members. A failure only warns.
       - V(absent) removes a stopped node from the cluster.
     type: str
-    choices: [present, formed, joined, removable, absent, rebalanced]
+    choices: [present, bootstrapped, joined, removable, absent, rebalanced]
     default: present
   data_dir:
     description: The parent of the node data directories.
@@ -69,7 +69,7 @@ options:
         Empty allows any version.
     type: str
     default: ''
-  give_up:
+  confirm_data_loss:
     description: With O(state=removable), the names of the confirmed data losses, as shown in the error message.
     type: list
     elements: str
@@ -208,7 +208,7 @@ def removable(client: rabbitmq.Client, params: dict[str, Any]) -> dict[str, Any]
     """Refuse a removal that would lose messages, unless the loss is confirmed."""
     through, view, targets = resolve_removal(client, params)
     losses = [loss for node in targets for loss in rules.losses(node, through, runs=view.nodes[node])]
-    if reasons := unconfirmed(losses, params["give_up"]):
+    if reasons := unconfirmed(losses, params["confirm_data_loss"]):
         raise Failed("; ".join(reasons))
     return {"changed": False}
 
@@ -239,7 +239,7 @@ def main() -> None:
             "name": {"type": "str", "required": True},
             "state": {
                 "type": "str",
-                "choices": ["present", "formed", "joined", "removable", "absent", "rebalanced"],
+                "choices": ["present", "bootstrapped", "joined", "removable", "absent", "rebalanced"],
                 "default": "present",
             },
             "data_dir": {"type": "path", "default": "/var/lib/rabbitmq/mnesia"},
@@ -247,7 +247,7 @@ def main() -> None:
             "timeout": {"type": "int", "default": 120},
             "limits": {"type": "dict", "default": {}},
             "version": {"type": "str", "default": ""},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )
@@ -263,7 +263,7 @@ def main() -> None:
             result = removable(client, params)
         elif check:
             pass
-        elif params["state"] == "formed":
+        elif params["state"] == "bootstrapped":
             rules.allow_first_start()
         elif params["state"] == "rebalanced":
             result["notes"] = rebalance_leaders(params)

@@ -35,7 +35,7 @@ options:
     description: File with the backup settings of the service.
     type: path
     required: true
-  copy:
+  backup:
     description: The selected backup, as returned by M(holdfast.platform.restic).
     type: dict
     required: true
@@ -46,7 +46,7 @@ EXAMPLES = r"""
   holdfast.platform.rabbitmq_restore:
     name: "{{ inventory_hostname }}"
     settings: /etc/holdfast/backup/rabbitmq/settings.json
-    copy: "{{ __rabbitmq_selected.chosen }}"
+    backup: "{{ __rabbitmq_selected.chosen }}"
 """
 
 RETURN = r"""
@@ -114,7 +114,7 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
 
 def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Download the backup and import the missing objects. Raises Failed."""
-    settings, backup = restic.load(given["settings"]), restic.StoredBackup.of(given["copy"])
+    settings, backup = restic.load(given["settings"]), restic.StoredBackup.of(given["backup"])
     directory = settings.home / "restore" / backup.id
     manifest = restic.fetch(settings, backup, directory)
     definitions = json.loads((directory / DEFINITIONS).read_text(encoding="utf-8"))
@@ -127,7 +127,7 @@ def main() -> None:
             **rabbitmq.ACCESS,
             "name": {"type": "str", "required": True},
             "settings": {"type": "path", "required": True},
-            "copy": {"type": "dict", "required": True},
+            "backup": {"type": "dict", "required": True},
         },
         supports_check_mode=True,
     )

@@ -79,7 +79,7 @@ options:
       - Does nothing while a member is down.
     type: bool
     default: false
-  give_up:
+  confirm_data_loss:
     description: Objects that may be deleted with their messages, by the names shown in the warnings.
     type: list
     elements: str
@@ -135,7 +135,7 @@ def build_plan(client: rabbitmq.Client, member: str, params: dict[str, Any]) -> 
     node = params["nodes"].get(member, "")
     if params["only_degraded"]:
         changes = rules.removals_of(changes, degraded(client, member, node) if changes.goes else [])
-    rules.keep_objects_in_use(client, member, node, changes, params["give_up"])
+    rules.keep_objects_in_use(client, member, node, changes, params["confirm_data_loss"])
     return changes
 
 
@@ -201,7 +201,7 @@ def main() -> None:
             },
             "definitions": {"type": "json", "no_log": True},
             "only_degraded": {"type": "bool", "default": False},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )

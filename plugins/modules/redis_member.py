@@ -34,7 +34,7 @@ options:
     description: The primary of a new cluster, or one of its primaries. Set it only when all members are V(unformed).
     type: str
     default: ''
-  anew:
+  reinitialize:
     description:
       - Whether to reinitialize the members regardless of their current state. A restore uses this to get RV(candidate),
         and to write the initial files into staging O(directories) next to the live ones.
@@ -114,7 +114,11 @@ def prepare_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
         component: rules.login_state(access, params["here"][component], runs=running[component])
         for component in directories
     }
-    status = rules.UNFORMED if params["anew"] else rules.membership_status(reading, params["name"], has_data=has_data)
+    status = (
+        rules.UNFORMED
+        if params["reinitialize"]
+        else rules.membership_status(reading, params["name"], has_data=has_data)
+    )
     files = rules.initial_files(
         status,
         reading,
@@ -129,7 +133,7 @@ def prepare_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
         primary=params["members"][params["primary"]] if params["primary"] else "",
     )
     monitored = rules.monitored_primary(directories["sentinel"] / rules.SENTINEL, params["cluster"])
-    reachable = states["server"] == "yes" and not params["anew"]
+    reachable = states["server"] == "yes" and not params["reinitialize"]
     converted = (
         not check and reachable and rules.switch_persistence(access, params["here"]["server"], data.read_settings())
     )
@@ -157,7 +161,7 @@ def prepare_shard_member(params: dict[str, Any], *, check: bool) -> dict[str, An
     has_data = rules.has_data(directory)
     access, local_address = cluster.access_from_params(params), params["here"]["server"]
     state = rules.login_state(access, local_address, runs=member.read_units([unit])[0].is_running)
-    any_reachable = bool(reading.reachable) and not params["anew"]
+    any_reachable = bool(reading.reachable) and not params["reinitialize"]
     status = rules.shard_membership_status(has_data=has_data, answered=any_reachable)
     bootstrapping = not has_data and not reading.primaries
     candidate = shards.initial_primaries(params["zones"], params["replicas"])[0] if bootstrapping else ""
@@ -172,7 +176,7 @@ def prepare_shard_member(params: dict[str, Any], *, check: bool) -> dict[str, An
     converted = (
         not check
         and state == "yes"
-        and not params["anew"]
+        and not params["reinitialize"]
         and rules.switch_persistence(access, local_address, data.read_settings())
     )
     if not check:
@@ -197,7 +201,7 @@ def main() -> None:
         argument_spec={
             **rules.OPTIONS,
             "primary": {"type": "str", "default": ""},
-            "anew": {"type": "bool", "default": False},
+            "reinitialize": {"type": "bool", "default": False},
             "owner": {"type": "str", "default": "redis"},
             "units": {
                 "type": "dict",

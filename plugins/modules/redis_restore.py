@@ -38,7 +38,7 @@ options:
     description: Path of the backup settings file.
     type: path
     required: true
-  copy:
+  backup:
     description: The backup, as selected by M(holdfast.platform.restic).
     type: dict
     required: true
@@ -120,7 +120,7 @@ EXAMPLES = r"""
   holdfast.platform.redis_restore:
     state: prepared
     settings: /etc/holdfast/backup/redis/settings.json
-    copy: "{{ __redis_selected.chosen }}"
+    backup: "{{ __redis_selected.chosen }}"
     data_dir: /var/lib/redis/holdfast
     address: 10.77.1.11:6379
     primary: 10.77.1.11:6379
@@ -171,7 +171,7 @@ HEADROOM = 64 * 1024 * 1024
 
 def load_backup(params: dict[str, Any]) -> tuple[restic.Settings, restic.StoredBackup]:
     """Load the backup settings and the selected backup."""
-    return restic.load(params["settings"]), restic.StoredBackup.of(params["copy"])
+    return restic.load(params["settings"]), restic.StoredBackup.of(params["backup"])
 
 
 def plan_restore(params: dict[str, Any]) -> dict[str, Any]:
@@ -269,7 +269,7 @@ def main() -> None:
         argument_spec={
             "state": {"type": "str", "choices": ["planned", "prepared", "swapped", "counted"], "required": True},
             "settings": {"type": "path", "required": True},
-            "copy": {"type": "dict", "required": True},
+            "backup": {"type": "dict", "required": True},
             "data_dir": {"type": "path", "required": True},
             "address": {"type": "str", "required": True},
             "primary": {"type": "str", "required": True},

@@ -30,9 +30,9 @@ attributes:
     description: The returned steps describe the changes.
 options:
   state:
-    description: V(formed) reconciles the cluster. V(forgotten) makes all other nodes forget the stopped member O(name).
+    description: V(bootstrapped) reconciles the cluster. V(forgotten) makes all other nodes forget the stopped member O(name).
     type: str
-    choices: [formed, forgotten]
+    choices: [bootstrapped, forgotten]
     default: formed
   name:
     description: The member to remove. It does not have to be in O(members).
@@ -131,7 +131,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **cluster.OPTIONS,
-            "state": {"type": "str", "choices": ["formed", "forgotten"], "default": "formed"},
+            "state": {"type": "str", "choices": ["bootstrapped", "forgotten"], "default": "bootstrapped"},
             "name": {"type": "str", "default": ""},
             "address": {"type": "str", "default": ""},
             "timeout": {"type": "int", "default": 120},
@@ -140,7 +140,7 @@ def main() -> None:
     )
     params, steps = module.params, list[str]()
     try:
-        (reconcile if params["state"] == "formed" else forget)(params, steps, check=module.check_mode)
+        (reconcile if params["state"] == "bootstrapped" else forget)(params, steps, check=module.check_mode)
         reading = rules.query_from_params(params)
     except Failed as error:
         module.fail_json(msg=f"redis: {error}", steps=steps)
@@ -148,7 +148,9 @@ def main() -> None:
         changed=bool(steps),
         steps=steps,
         primaries={node.name: rules.format_slots(node.slots) for node in reading.primaries},
-        members=[node.name for node in reading.reachable if params["state"] == "formed" or node.name != params["name"]],
+        members=[
+            node.name for node in reading.reachable if params["state"] == "bootstrapped" or node.name != params["name"]
+        ],
     )
 
 

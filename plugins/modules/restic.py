@@ -13,16 +13,16 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Uses the settings that the service's role installed on the member, which the backup timer also uses.
-  - With O(state=made), takes a backup now. If only one member of the service takes backups, the others do nothing.
+  - With O(operation=backup), takes a backup now. If only one member of the service takes backups, the others do nothing.
     A failing repository does not block the others, but the module then fails and names it.
     These backups are kept for 14 days, in addition to the scheduled ones.
-  - With O(state=begun), takes a backup if a repository has none yet, or only those named in O(give_up). A failing
+  - With O(operation=initial_backup), takes a backup if a repository has none yet, or only those named in O(confirm_data_loss). A failing
     repository causes only a warning, as long as another one receives the backup.
-  - With O(state=vacant), fails if a repository has backups or cannot be read. Use it before bootstrapping a cluster.
-  - With O(state=verified), fails if a repository cannot be read, or if its latest backup is older than 1.5 times the
+  - With O(operation=assert_empty), fails if a repository has backups or cannot be read. Use it before bootstrapping a cluster.
+  - With O(operation=verify), fails if a repository cannot be read, or if its latest backup is older than 1.5 times the
     service's backup interval.
-  - With O(state=chosen), returns the backup that O(copy) selects.
-  - With O(state=fetched), replaces O(directory) with that backup, all or nothing. The previous contents are kept as
+  - With O(operation=select), returns the backup that O(backup) selects.
+  - With O(operation=restore), replaces O(directory) with that backup, all or nothing. The previous contents are kept as
     C(<directory>.before-<time>).
 attributes:
   check_mode:
@@ -36,26 +36,26 @@ options:
     description: Path to the service's backup settings.
     type: path
     required: true
-  state:
+  operation:
     description: The operation to perform.
     type: str
-    choices: [made, begun, vacant, verified, chosen, fetched]
+    choices: [backup, initial_backup, assert_empty, verify, select, restore]
     required: true
-  give_up:
+  confirm_data_loss:
     description:
-      - With O(state=vacant) and O(state=begun), the backups that a new cluster may replace. Use the names from the
+      - With O(operation=assert_empty) and O(operation=initial_backup), the backups that a new cluster may replace. Use the names from the
         error message.
     type: list
     elements: str
     default: []
-  copy:
+  backup:
     description:
       - A backup ID (8 or more hexadecimal digits), or a time such as V(2026-11-21T10:00:00Z), which selects the latest
         backup before it. An empty string selects the latest backup.
     type: str
     default: ''
   directory:
-    description: The directory to restore with O(state=fetched). Its parent directory must be owned by root.
+    description: The directory to restore with O(operation=restore). Its parent directory must be owned by root.
     type: path
   unit:
     description: The systemd unit that uses O(directory). It is stopped while the directory is replaced.
@@ -67,14 +67,14 @@ EXAMPLES = r"""
 - name: Select the latest backup before 10:00
   holdfast.platform.restic:
     settings: /etc/holdfast/backup/etcd.json
-    state: chosen
-    copy: '2026-11-21T10:00:00Z'
+    operation: select
+    backup: '2026-11-21T10:00:00Z'
   register: __etcd_copy
 
 - name: Restore the shop data from the latest backup
   holdfast.platform.restic:
     settings: /etc/holdfast/backup/shop/settings.json
-    state: fetched
+    operation: restore
     directory: /var/lib/shop
     unit: shop.service
 """
@@ -83,28 +83,28 @@ RETURN = r"""
 repositories:
   description: The result for each repository, with C(id), C(time), C(seconds) and C(error).
   type: dict
-  returned: with O(state=made) and O(state=begun)
+  returned: with O(operation=backup) and O(operation=initial_backup)
 bytes:
   description: Size of the backup in bytes.
   type: int
-  returned: with O(state=made) and O(state=begun)
+  returned: with O(operation=backup) and O(operation=initial_backup)
 figures:
   description: Statistics that the service reports about the backup.
   type: dict
-  returned: with O(state=made) and O(state=begun)
+  returned: with O(operation=backup) and O(operation=initial_backup)
 chosen:
   description: The selected backup, with C(repository), C(id) and C(time) (Unix time).
   type: dict
-  returned: with O(state=chosen) and O(state=fetched)
+  returned: with O(operation=select) and O(operation=restore)
 kept:
   description: The new path of the directory's previous contents. Empty if the directory did not exist.
   type: str
-  returned: with O(state=fetched)
+  returned: with O(operation=restore)
 problems:
   description: The problems with the repositories.
   type: list
   elements: str
-  returned: with all states except O(state=made) and O(state=begun)
+  returned: with all states except O(operation=backup) and O(operation=initial_backup)
 """
 
 import time
@@ -128,7 +128,7 @@ EMPTY_RESULT: dict[str, Any] = {"repositories": {}, "bytes": 0, "figures": {}}
 
 def take_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Take a backup now."""
-    initial = module.params["state"] == "begun"
+    initial = module.params["operation"] == "initial_backup"
     if module.check_mode:
         return {"changed": True, **EMPTY_RESULT}
     report = rules.backup(settings, demanded=not initial)
@@ -145,7 +145,7 @@ def take_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, An
 
 def take_initial_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Take the initial backup if a repository needs one."""
-    if not needs_initial_backup(settings, rules.list_all_backups(settings), module.params["give_up"]):
+    if not needs_initial_backup(settings, rules.list_all_backups(settings), module.params["confirm_data_loss"]):
         return {"changed": False, **EMPTY_RESULT}
     return take_backup(module, settings)
 
@@ -153,7 +153,7 @@ def take_initial_backup(module: AnsibleModule, settings: rules.Settings) -> dict
 def assert_no_backups(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Fail if a new cluster would replace a previous one."""
     problems = unconfirmed(
-        previous_cluster_losses(settings, rules.list_all_backups(settings)), module.params["give_up"]
+        previous_cluster_losses(settings, rules.list_all_backups(settings)), module.params["confirm_data_loss"]
     )
     if problems:
         module.fail_json(msg=f"{settings.service} was not bootstrapped: {'; and '.join(problems)}", problems=problems)
@@ -176,7 +176,7 @@ def select_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, 
     try:
         snapshot = rules.choose(
             [snapshot for snapshots in listings.values() for snapshot in snapshots if isinstance(snapshot, rules.StoredBackup)],
-            module.params["copy"],
+            module.params["backup"],
         )  # fmt: skip
     except rules.BackupError as error:
         raise rules.BackupError("; ".join([str(error), *problems])) from error
@@ -193,12 +193,12 @@ def restore_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str,
 
 
 HANDLERS = {
-    "made": take_backup,
-    "begun": take_initial_backup,
-    "vacant": assert_no_backups,
-    "verified": verify,
-    "chosen": select_backup,
-    "fetched": restore_backup,
+    "backup": take_backup,
+    "initial_backup": take_initial_backup,
+    "assert_empty": assert_no_backups,
+    "verify": verify,
+    "select": select_backup,
+    "restore": restore_backup,
 }
 
 
@@ -206,20 +206,24 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "settings": {"type": "path", "required": True},
-            "state": {"type": "str", "choices": list(HANDLERS), "required": True},
-            "give_up": {"type": "list", "elements": "str", "default": []},
-            "copy": {"type": "str", "default": ""},
+            "operation": {"type": "str", "choices": list(HANDLERS), "required": True},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
+            "backup": {"type": "str", "default": ""},
             "directory": {"type": "path"},
             "unit": {"type": "str", "default": ""},
         },
-        required_if=[("state", "fetched", ["directory"])],
+        required_if=[("operation", "restore", ["directory"])],
         supports_check_mode=True,
     )
     params = module.params
-    if module.check_mode and params["state"] in ("begun", "vacant") and not Path(params["settings"]).exists():
+    if (
+        module.check_mode
+        and params["operation"] in ("initial_backup", "assert_empty")
+        and not Path(params["settings"]).exists()
+    ):
         module.exit_json(changed=False, **EMPTY_RESULT, problems=[])  # nothing is installed on this host yet
     try:
-        module.exit_json(**HANDLERS[params["state"]](module, rules.load(params["settings"])))
+        module.exit_json(**HANDLERS[params["operation"]](module, rules.load(params["settings"])))
     except (rules.BackupError, Failed) as error:
         module.fail_json(msg=str(error))
 

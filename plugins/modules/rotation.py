@@ -28,23 +28,23 @@ attributes:
 options:
   state:
     description:
-      - V(begun) generates new values for O(secrets), or for all secrets that are due, and resumes unfinished rotations.
+      - V(started) generates new values for O(secrets), or for all secrets that are due, and resumes unfinished rotations.
       - V(entered) runs before a phase is applied to the hosts, and V(finished) after all of them have completed it.
       - V(closed) deletes the old values of retired secrets.
       - V(aborted) reverses rotations. The remaining phases then roll back the new value.
       - V(fenced) records on a host which controller rotates the secrets of O(owner). It fails if another one does.
       - V(listed) returns the metadata of every secret.
     type: str
-    choices: [begun, entered, finished, closed, aborted, fenced, listed]
+    choices: [started, entered, finished, closed, aborted, fenced, listed]
     required: true
   secrets:
-    description: Secrets, each as C(owner/name). For V(begun) and V(aborted).
+    description: Secrets, each as C(owner/name). For V(started) and V(aborted).
     type: list
     elements: str
     default: []
   lost:
     description:
-      - For V(begun), instead of O(secrets). An inventory host that may be compromised. Rotates every secret that the
+      - For V(started), instead of O(secrets). An inventory host that may be compromised. Rotates every secret that the
         host had access to, and the CA, because the host's certificate stays valid until then.
     type: str
     default: ""
@@ -89,7 +89,7 @@ seealso:
 EXAMPLES = r"""
 - name: Start or resume the rotation
   holdfast.platform.rotation:
-    state: begun
+    state: started
     secrets: [postgresql/orders]
   run_once: true
 
@@ -166,7 +166,7 @@ def main() -> None:
         argument_spec={
             "state": {
                 "type": "str",
-                "choices": ["begun", "entered", "finished", "closed", "aborted", "fenced", "listed"],
+                "choices": ["started", "entered", "finished", "closed", "aborted", "fenced", "listed"],
                 "required": True,
             },
             "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},

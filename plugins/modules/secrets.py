@@ -38,7 +38,7 @@ options:
         C(rotation).
     type: dict
     default: {}
-  give_up:
+  confirm_data_loss:
     description:
       - Confirms permanent data loss. Use the names from the error message, such as V(secrets/4f6a9c01be27).
     type: list

@@ -30,12 +30,12 @@ options:
   state:
     description:
       - V(present) generates the missing keys and adds them to the known_hosts files on the controller.
-      - V(tried) fails unless a temporary sshd on this host can authenticate itself with the next generation's keys.
+      - V(tested) fails unless a temporary sshd on this host can authenticate itself with the next generation's keys.
       - V(served) fails unless the running sshd presents the current generation's keys.
       - V(trimmed) does the same. It then removes the keys that are no longer in the sshd configuration, both from the
         host and from the known_hosts files on the controller.
     type: str
-    choices: [present, tried, served, trimmed]
+    choices: [present, tested, served, trimmed]
     default: present
   known_hosts:
     description: Additional C(known_hosts) files on the controller to update for other users. The files must exist.
@@ -94,7 +94,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["present", "tried", "served", "trimmed"], "default": "present"},
+            "state": {"type": "str", "choices": ["present", "tested", "served", "trimmed"], "default": "present"},
             "known_hosts": {"type": "list", "elements": "path", "default": []},
             "generations": {"type": "dict"},
             "mark": {"type": "str", "default": "", "no_log": True},

@@ -31,16 +31,16 @@ tests:
       - {series: 'probe_success{service="new", host="app-a1", zone="a"}', values: 0x1600}
       - {series: 'probe_success{service="young", host="app-a1", zone="a"}', values: _x1480 1x10 0x1 1x100}
     alert_rule_test:
-      - {eval_time: 1500m, alertname: ErrorBudgetBurns, exp_alerts: []}
+      - {eval_time: 1500m, alertname: ErrorBudgetBurnRateHigh, exp_alerts: []}
       - eval_time: 1540m
-        alertname: ErrorBudgetBurns
+        alertname: ErrorBudgetBurnRateHigh
         exp_alerts:
           - exp_labels: &days {severity: warning, service: shop, window: 3d}
             exp_annotations:
               summary: shop did not answer for 0.3245% of the last 3 days; 0.1% is allowed
-              runbook_url: &burns https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
+              runbook_url: &burns https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburnratehigh
       - eval_time: 1570m
-        alertname: ErrorBudgetBurns
+        alertname: ErrorBudgetBurnRateHigh
         exp_alerts:
           - exp_labels: {severity: critical, service: shop, window: 1h}
             exp_annotations:
@@ -60,14 +60,14 @@ tests:
       - {series: 'probe_ssl_earliest_cert_expiry{service="etcd", host="data-a1", zone="a"}', values: 608400x180}      # 7 days and an hour
       - {series: 'probe_ssl_earliest_cert_expiry{service="etcd", host="data-b1", zone="b"}', values: 9999999x180}
     alert_rule_test:
-      - {eval_time: 110m, alertname: CertificateEnds, exp_alerts: []}
+      - {eval_time: 110m, alertname: CertificateExpiringSoon, exp_alerts: []}
       - eval_time: 130m
-        alertname: CertificateEnds
+        alertname: CertificateExpiringSoon
         exp_alerts:
           - exp_labels: {severity: critical, service: etcd, host: data-a1, zone: a}
             exp_annotations:
               summary: etcd on data-a1 shows a certificate that ends in 6d 22h 50m 0s
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateexpiringsoon
 
   # No prober probes a1 anymore. One of two probers is enough for b1.
   - interval: 1m

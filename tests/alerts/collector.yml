@@ -9,22 +9,22 @@ tests:
       - {series: 'otelcol_exporter_queue_capacity{host="data-a1", zone="a", data_type="logs"}', values: 100x70}
       - {series: 'otelcol_exporter_lost_log_records{host="data-a1", zone="a"}', values: 0x29 7x40}
     alert_rule_test:
-      - {eval_time: 40m, alertname: LinesWait, exp_alerts: []}
+      - {eval_time: 40m, alertname: LogExportBacklog, exp_alerts: []}
       - eval_time: 50m
-        alertname: LinesWait
+        alertname: LogExportBacklog
         exp_alerts:
           - exp_labels: {severity: warning, service: collector, host: data-a1, zone: a, data_type: logs}
             exp_annotations:
               summary: logs of data-a1 wait on its disk, and fill 40% of their room
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#lineswait
-      - {eval_time: 25m, alertname: LinesRefused, exp_alerts: []}
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logexportbacklog
+      - {eval_time: 25m, alertname: LogRecordsRejected, exp_alerts: []}
       - eval_time: 31m
-        alertname: LinesRefused
+        alertname: LogRecordsRejected
         exp_alerts:
           - exp_labels: {severity: warning, service: collector, host: data-a1, zone: a}
             exp_annotations:
               summary: 7 lines of data-a1 were refused for good within the last hour
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#linesrefused
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logrecordsrejected
 
   # Delivery stops on a1 with a small queue, works on b1, and has never worked on c1.
   - interval: 1m

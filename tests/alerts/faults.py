@@ -132,7 +132,7 @@ ROUNDS = (
             {"host": "data-b1", "service": "redis"},
         ),
         Fault(
-            "ReplicaBehind",
+            "PostgresqlReplicationLagHigh",
             "the standbys stop replaying WAL",
             in_sequence(on_postgresql(f"kill -STOP $({REPLAY})", standbys=True), on_postgresql(WRITE, standbys=False)),
             on_postgresql(f"kill -CONT $({REPLAY})", standbys=True),
@@ -145,7 +145,7 @@ ROUNDS = (
             {"host": "data-a1", "mountpoint": FULL},
         ),
         Fault(
-            "CertificateEnds",
+            "CertificateExpiringSoon",
             "a certificate expires in six days",
             on(
                 "data-a1",
@@ -156,7 +156,7 @@ ROUNDS = (
             {"host": "data-a1", "certificate": "aged"},
         ),
         Fault(
-            "CopyOld",
+            "BackupTooOld",
             "the latest backups are 14 hours old",
             on(
                 ALL,
@@ -206,7 +206,7 @@ ROUNDS = (
     ),
     (
         Fault(
-            "ErrorBudgetBurns",
+            "ErrorBudgetBurnRateHigh",
             "no member of a service can be reached",
             on(ALL, BLOCK_PORT),
             on(ALL, UNBLOCK_PORT),

@@ -9,14 +9,14 @@ tests:
       - {series: 'kong_upstream_target_health{host="edge-a1", upstream="office", target="1", state="healthy", subsystem="http"}', values: 1 0x5}
       - {series: 'kong_upstream_target_health{host="edge-a1", upstream="office", target="2", state="healthy", subsystem="http"}', values: 1x6}
     alert_rule_test:
-      - {eval_time: 1m, alertname: KongNoServer, exp_alerts: []}
+      - {eval_time: 1m, alertname: KongNoHealthyTargets, exp_alerts: []}
       - eval_time: 3m
-        alertname: KongNoServer
+        alertname: KongNoHealthyTargets
         exp_alerts:
           - exp_labels: {severity: critical, service: kong, host: edge-a1, upstream: shop}
             exp_annotations:
               summary: Kong on edge-a1 finds no server that answers for shop
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongnoserver
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongnohealthytargets
   - interval: 1m
     input_series:
       - {series: 'kong_http_requests_total{service="shop", code="200"}', values: 0+90x30}
@@ -24,14 +24,14 @@ tests:
       - {series: 'kong_http_requests_total{service="office", code="200"}', values: 0+99x30}
       - {series: 'kong_http_requests_total{service="office", code="503"}', values: 0+1x30}
     alert_rule_test:
-      - {eval_time: 5m, alertname: KongFails, exp_alerts: []}
+      - {eval_time: 5m, alertname: KongErrorRateHigh, exp_alerts: []}
       - eval_time: 20m
-        alertname: KongFails
+        alertname: KongErrorRateHigh
         exp_alerts:
           - exp_labels: {severity: warning, service: kong, upstream: shop}
             exp_annotations:
               summary: More than one in twenty requests to shop fails
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongfails
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongerrorratehigh
 
   # a1 loses its database, and later the metrics of its plugin.
   - interval: 1m

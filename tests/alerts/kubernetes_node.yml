@@ -21,14 +21,14 @@ tests:
       - {series: 'holdfast_kubernetes_restarts_total{host="app-a1", namespace="shop", pod="web-1", container="web"}', values: 0x10 1 2 2 3 3 3 4x3 5x5 6x5 7x20}
       - {series: 'holdfast_kubernetes_restarts_total{host="app-a1", namespace="shop", pod="old-1", container="old"}', values: 70x30 71x30}
     alert_rule_test:
-      - {eval_time: 10m, alertname: PodCrashes, exp_alerts: []}
+      - {eval_time: 10m, alertname: PodCrashLooping, exp_alerts: []}
       - eval_time: 30m
-        alertname: PodCrashes
+        alertname: PodCrashLooping
         exp_alerts:
           - exp_labels: {severity: warning, service: kubernetes_node, host: app-a1, namespace: shop, pod: web-1, container: web}
             exp_annotations:
               summary: web in the pod web-1 of shop ends again and again
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashes
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashlooping
 
   # The readiness metric disappears while the kubelet runs.
   - interval: 1m

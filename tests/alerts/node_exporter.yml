@@ -51,17 +51,17 @@ tests:
 
   - interval: 1h
     input_series:
-      - {series: 'holdfast_certificate_end_seconds{service="etcd", certificate="etcd", host="data-a1"}', values: 608400x5}      # 7 days and an hour
-      - {series: 'holdfast_certificate_end_seconds{service="redis", certificate="redis", host="data-a1"}', values: 9999999x5}
+      - {series: 'holdfast_certificate_expiry_timestamp_seconds{service="etcd", certificate="etcd", host="data-a1"}', values: 608400x5}      # 7 days and an hour
+      - {series: 'holdfast_certificate_expiry_timestamp_seconds{service="redis", certificate="redis", host="data-a1"}', values: 9999999x5}
     alert_rule_test:
-      - {eval_time: 1h, alertname: CertificateEnds, exp_alerts: []}
+      - {eval_time: 1h, alertname: CertificateExpiringSoon, exp_alerts: []}
       - eval_time: 2h
-        alertname: CertificateEnds
+        alertname: CertificateExpiringSoon
         exp_alerts:
           - exp_labels: {severity: critical, service: etcd, certificate: etcd, host: data-a1}
             exp_annotations:
               summary: The certificate etcd of etcd on data-a1 ends in 6d 23h 0m 0s
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateexpiringsoon
 
   # Two disks each fill by 6% per hour, but one has plenty of space left.
   - interval: 5m
@@ -71,42 +71,42 @@ tests:
       - {series: 'node_filesystem_size_bytes{host="data-b1", zone="b", mountpoint="/", fstype="ext4"}', values: 10000x100}
       - {series: 'node_filesystem_avail_bytes{host="data-b1", zone="b", mountpoint="/", fstype="ext4"}', values: 9000-50x100}
     alert_rule_test:
-      - {eval_time: 7h, alertname: DiskFills, exp_alerts: []}
+      - {eval_time: 7h, alertname: DiskFillingUp, exp_alerts: []}
       - eval_time: 8h
-        alertname: DiskFills
+        alertname: DiskFillingUp
         exp_alerts:
           - exp_labels: {severity: warning, host: data-a1, zone: a, mountpoint: /}
             exp_annotations:
               summary: / of data-a1 will be full within a day, if it goes on like this
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfills
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfillingup
 
   - interval: 1m
     input_series:
       - {series: 'node_time_seconds{host="data-a1"}', values: 5+60x20}
       - {series: 'node_time_seconds{host="data-b1"}', values: 1+60x20}
     alert_rule_test:
-      - {eval_time: 4m, alertname: ClockWrong, exp_alerts: []}
+      - {eval_time: 4m, alertname: ClockSkew, exp_alerts: []}
       - eval_time: 6m
-        alertname: ClockWrong
+        alertname: ClockSkew
         exp_alerts:
           - exp_labels: {severity: warning, host: data-a1}
             exp_annotations:
               summary: The clock of data-a1 is 5s off
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#clockwrong
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#clockskew
 
   - interval: 5m
     input_series:
       - {series: 'holdfast_drifted_files{host="data-a1", zone="a", bundle="redis"}', values: 0x11 2x60}
       - {series: 'holdfast_drifted_files{host="data-a1", zone="a", bundle="etcd"}', values: 0x11 1x11 0x48}
     alert_rule_test:
-      - {eval_time: 2h, alertname: FilesChanged, exp_alerts: []}
+      - {eval_time: 2h, alertname: ConfigurationDrift, exp_alerts: []}
       - eval_time: 3h
-        alertname: FilesChanged
+        alertname: ConfigurationDrift
         exp_alerts:
           - exp_labels: {severity: warning, host: data-a1, zone: a, bundle: redis}
             exp_annotations:
               summary: 2 files of redis on data-a1 were changed by hand
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#fileschanged
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configurationdrift
 
   # /srv/data is remounted, / is read-only from the start, and /srv/archive is intentionally read-only.
   - interval: 1m
@@ -209,7 +209,7 @@ tests:
       - {series: 'node_memory_MemAvailable_bytes{host="a1"}', values: 1x20}
       - {series: 'node_vmstat_oom_kill{host="a1"}', values: 1x20}
       - {series: 'node_time_seconds{host="a1"}', values: 1x20}
-      - {series: 'holdfast_certificate_end_seconds{host="a1"}', values: 1x20}
+      - {series: 'holdfast_certificate_expiry_timestamp_seconds{host="a1"}', values: 1x20}
       - {series: 'node_textfile_scrape_error{host="a1"}', values: 0x20}
       - {series: 'node_systemd_units{host="a1"}', values: 1x4 stale}
     alert_rule_test:

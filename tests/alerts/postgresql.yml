@@ -11,14 +11,14 @@ tests:
       - {series: 'holdfast_backup_finished_timestamp_seconds{service="postgresql", store="daily", host="data-a1"}', values: 0x20}
       - {series: 'holdfast_backup_interval_seconds{service="postgresql", store="daily", host="data-a1"}', values: 86400x20}
     alert_rule_test:
-      - {eval_time: 13h, alertname: CopyOld, exp_alerts: []}
+      - {eval_time: 13h, alertname: BackupTooOld, exp_alerts: []}
       - eval_time: 14h
-        alertname: CopyOld
+        alertname: BackupTooOld
         exp_alerts:
           - exp_labels: {severity: critical, service: postgresql, store: backup-a1}
             exp_annotations:
               summary: backup-a1 has had no new copy of postgresql for 14h 0m 0s
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   - interval: 1m
     input_series:
@@ -56,14 +56,14 @@ tests:
       - {series: 'pgbouncer_pools_client_maxwait_seconds{database="app", user="app_rw", host="data-a1", zone="a"}', values: 0 9x5}
       - {series: 'pgbouncer_pools_client_maxwait_seconds{database="other", user="app_rw", host="data-a1", zone="a"}', values: 0x6}
     alert_rule_test:
-      - {eval_time: 2m, alertname: PoolWaits, exp_alerts: []}
+      - {eval_time: 2m, alertname: PgbouncerClientsWaiting, exp_alerts: []}
       - eval_time: 3m
-        alertname: PoolWaits
+        alertname: PgbouncerClientsWaiting
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, host: data-a1, zone: a, database: app}
             exp_annotations:
               summary: Clients of the database app wait 9s for a connection on data-a1
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#poolwaits
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#pgbouncerclientswaiting
 
   - interval: 1m
     input_series:
@@ -76,28 +76,28 @@ tests:
       - {series: 'patroni_xlog_replayed_location{job="postgresql/patroni", scope="lab", host="data-b1", zone="b"}', values: 268435456 134217728x9}
       - {series: 'patroni_xlog_replayed_location{job="postgresql/patroni", scope="lab", host="data-c1", zone="c"}', values: 268435456x10}
     alert_rule_test:
-      - {eval_time: 5m, alertname: ReplicaBehind, exp_alerts: []}
+      - {eval_time: 5m, alertname: PostgresqlReplicationLagHigh, exp_alerts: []}
       - eval_time: 6m
-        alertname: ReplicaBehind
+        alertname: PostgresqlReplicationLagHigh
         exp_alerts:
           - exp_labels: {severity: critical, service: postgresql, job: postgresql/patroni, scope: lab, host: data-b1, zone: b}
             exp_annotations:
               summary: The standby data-b1 is 128MiB behind the leader
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#replicabehind
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlreplicationlaghigh
 
   - interval: 1m
     input_series:
       - {series: 'pg_replication_slots_pg_wal_lsn_diff{slot_name="data_b1", host="data-a1", zone="a"}', values: 0 3221225472x9}
       - {series: 'pg_replication_slots_pg_wal_lsn_diff{slot_name="data_c1", host="data-a1", zone="a"}', values: 1024x10}
     alert_rule_test:
-      - {eval_time: 5m, alertname: SlotGrows, exp_alerts: []}
+      - {eval_time: 5m, alertname: PostgresqlSlotRetainingWal, exp_alerts: []}
       - eval_time: 6m
-        alertname: SlotGrows
+        alertname: PostgresqlSlotRetainingWal
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, host: data-a1, zone: a, slot_name: data_b1}
             exp_annotations:
               summary: data-a1 keeps 3GiB of WAL for data_b1, which does not take it
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#slotgrows
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlslotretainingwal
 
   - interval: 1m
     input_series:

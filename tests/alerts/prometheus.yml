@@ -31,26 +31,26 @@ tests:
       - {series: 'process_start_time_seconds{job="postgresql/patroni", host="data-a1"}', values: 1x9 2x9 3 4 5x30}
       - {series: 'process_start_time_seconds{job="etcd", host="data-a1"}', values: 1x9 2x40}
     alert_rule_test:
-      - {eval_time: 20m, alertname: KeepsRestarting, exp_alerts: []}
-      - {eval_time: 35m, alertname: KeepsRestarting, exp_alerts: []}
+      - {eval_time: 20m, alertname: ProcessCrashLooping, exp_alerts: []}
+      - {eval_time: 35m, alertname: ProcessCrashLooping, exp_alerts: []}
       - eval_time: 25m
-        alertname: KeepsRestarting
+        alertname: ProcessCrashLooping
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, job: postgresql/patroni, host: data-a1}
             exp_annotations:
               summary: postgresql/patroni on data-a1 has started 4 times within half an hour
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#keepsrestarting
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#processcrashlooping
 
   # Both servers have the controller's metrics, and one may be out of date.
   - interval: 1h
     input_series:
-      - {series: 'holdfast_rotation_begun_seconds{secret="redis/admin", host="watch-a1"}', values: 0x5}
-      - {series: 'holdfast_rotation_begun_seconds{secret="redis/admin", host="watch-b1"}', values: 0x5}
+      - {series: 'holdfast_rotation_started_timestamp_seconds{secret="redis/admin", host="watch-a1"}', values: 0x5}
+      - {series: 'holdfast_rotation_started_timestamp_seconds{secret="redis/admin", host="watch-b1"}', values: 0x5}
       - {series: 'holdfast_secret_due_seconds{secret="kubernetes/encryption", host="watch-a1"}', values: -601200x5}      # an hour less than 7 days ago
       - {series: 'holdfast_secret_due_seconds{secret="kubernetes/service_account", host="watch-a1"}', values: -601200x5}
       - {series: 'holdfast_secret_due_seconds{secret="kubernetes/service_account", host="watch-b1"}', values: 9999999x5}
-      - {series: 'holdfast_copy_proven_seconds{service="postgresql", host="watch-a1"}', values: -9999999x5}
-      - {series: 'holdfast_copy_proven_seconds{service="postgresql", host="watch-b1"}', values: -3020400x5}      # an hour less than 35 days ago
+      - {series: 'holdfast_restore_tested_timestamp_seconds{service="postgresql", host="watch-a1"}', values: -9999999x5}
+      - {series: 'holdfast_restore_tested_timestamp_seconds{service="postgresql", host="watch-b1"}', values: -3020400x5}      # an hour less than 35 days ago
     alert_rule_test:
       - {eval_time: 2h, alertname: RotationStuck, exp_alerts: []}
       - eval_time: 3h
@@ -60,22 +60,22 @@ tests:
             exp_annotations:
               summary: The rotation of redis/admin began 3h 0m 0s ago and has not ended
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rotationstuck
-      - {eval_time: 1h, alertname: SecretOld, exp_alerts: []}
+      - {eval_time: 1h, alertname: SecretRotationOverdue, exp_alerts: []}
       - eval_time: 2h
-        alertname: SecretOld
+        alertname: SecretRotationOverdue
         exp_alerts:
           - exp_labels: {severity: warning, service: kubernetes, secret: kubernetes/encryption}
             exp_annotations:
               summary: kubernetes/encryption should have had a new value 7d 1h 0m 0s ago
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#secretold
-      - {eval_time: 1h, alertname: CopyUnproven, exp_alerts: []}
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#secretrotationoverdue
+      - {eval_time: 1h, alertname: BackupRestoreUntested, exp_alerts: []}
       - eval_time: 2h
-        alertname: CopyUnproven
+        alertname: BackupRestoreUntested
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql}
             exp_annotations:
               summary: "No copy of postgresql was restored for 35d 1h 0m 0s: nobody knows whether they are good"
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyunproven
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuprestoreuntested
 
   # Hourly backups fail from the fourth on. Then another member takes over and backs up to the other store.
   - interval: 5m
@@ -89,14 +89,14 @@ tests:
          values: 0x11 3600x11 7200x11 10800x11 14400x11 18000x11}
       - {series: 'holdfast_backup_success{service="redis", repository="backup-b1", host="data-b1"}', values: 1x71}
     alert_rule_test:
-      - {eval_time: 4h, alertname: CopyOld, exp_alerts: []}
+      - {eval_time: 4h, alertname: BackupTooOld, exp_alerts: []}
       - eval_time: 5h
-        alertname: CopyOld
+        alertname: BackupTooOld
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, repository: backup-a1}
             exp_annotations:
               summary: backup-a1 has had no new copy of redis for hours
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   # A daily backup is not overdue after a few hours.
   - interval: 5m
@@ -105,14 +105,14 @@ tests:
       - {series: 'holdfast_backup_success{service="redis", repository="backup-a1", host="data-a1"}', values: 1x330}
       - {series: 'holdfast_backup_interval_seconds{service="redis", repository="backup-a1", host="data-a1"}', values: 86400x330}
     alert_rule_test:
-      - {eval_time: 26h, alertname: CopyOld, exp_alerts: []}
+      - {eval_time: 26h, alertname: BackupTooOld, exp_alerts: []}
       - eval_time: 27h
-        alertname: CopyOld
+        alertname: BackupTooOld
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, repository: backup-a1}
             exp_annotations:
               summary: backup-a1 has had no new copy of redis for hours
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   # The last member goes down. A job with one member is left to MemberDown.
   - interval: 1m

@@ -40,28 +40,28 @@ tests:
       - {series: 'rabbitmq_detailed_queue_messages_ready{host="data-a1", vhost="app", queue="tasks"}', values: 5x50 4 5x50}
       - {series: 'rabbitmq_detailed_queue_messages_ready{host="data-a1", vhost="app", queue="empty"}', values: 0x100}
     alert_rule_test:
-      - {eval_time: 55m, alertname: MessagesOld, exp_alerts: []}
+      - {eval_time: 55m, alertname: QueueNotConsumed, exp_alerts: []}
       - eval_time: 90m
-        alertname: MessagesOld
+        alertname: QueueNotConsumed
         exp_alerts:
           - exp_labels: {severity: warning, service: rabbitmq, vhost: app, queue: dead}
             exp_annotations:
               summary: dead of app holds messages, and has not got shorter for an hour
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#messagesold
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuenotconsumed
 
   - interval: 1m
     input_series:
       - {series: 'rabbitmq_detailed_queue_messages_ready{host="data-a1", vhost="app", queue="orders"}', values: 9000+100x60}
       - {series: 'rabbitmq_detailed_queue_messages_ready{host="data-b1", vhost="app", queue="tasks"}', values: 20000-10x60}
     alert_rule_test:
-      - {eval_time: 20m, alertname: QueuesGrow, exp_alerts: []}
+      - {eval_time: 20m, alertname: QueueBacklogGrowing, exp_alerts: []}
       - eval_time: 50m
-        alertname: QueuesGrow
+        alertname: QueueBacklogGrowing
         exp_alerts:
           - exp_labels: {severity: warning, service: rabbitmq, vhost: app, queue: orders}
             exp_annotations:
               summary: More than 10,000 messages have waited in orders of app for half an hour, and there are more and more
-              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuesgrow
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuebackloggrowing
 
   # The disk alarm alone blocks publishers. b1 stops reporting its alarms.
   - interval: 1m

@@ -21,7 +21,7 @@ from ipaddress import IPv4Address
 from pathlib import Path
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-LIMIT = 5.0  # seconds for 10,000 hosts: docs/figures.md
+LIMIT = 5.0  # seconds for 10,000 hosts: docs/benchmarks.md
 
 
 def site_file(hosts: int) -> Iterator[str]:

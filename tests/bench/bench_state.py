@@ -27,7 +27,7 @@ TASKS: dict[str, dict[str, Any]] = {
         "holdfast.platform.rabbitmq_state": {
             "vhosts": "{{ rabbitmq_vhosts | combine(__rabbitmq_own_vhosts, bench_vhosts) | to_json }}",
             "users": "{{ __rabbitmq_accounts + bench_users }}",
-            "give_up": ["rabbitmq/bench"],
+            "confirm_data_loss": ["rabbitmq/bench"],
         },
         "module_defaults": {"holdfast.platform.rabbitmq_state": "{{ __rabbitmq_access }}"},
     },

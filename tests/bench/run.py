@@ -43,7 +43,7 @@ def run_statistics(inventory: Path, playbook: Path, *options: str, **environment
             [BIN_DIRECTORY / "ansible-playbook", "-i", inventory, playbook, *options],
             cwd=CHECKOUT,
             env=os.environ
-            | {"HOLDFAST_FIGURES": file.name, "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"), **environment},
+            | {"HOLDFAST_STATS_FILE": file.name, "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"), **environment},
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,

@@ -63,18 +63,18 @@ def deploy(lab: RunningLab, *arguments: str) -> subprocess.CompletedProcess[str]
     wiki = {"port": 8080, "protocol": "tcp", "sources": [lab.address("app-c1")]}
     return lab.play(
         ROOT / "playbooks/site.yml", "--tags", "base,etcd,backup_store,postgresql,redis",
-        "-e", "site_adopt=data-a1/postgresql,data-b1/redis", "-e", "site_give_up=data-c1/firewall,data-c1/etcd",
+        "-e", "site_adopt=data-a1/postgresql,data-b1/redis", "-e", "site_confirm_data_loss=data-c1/firewall,data-c1/etcd",
         "-e", json.dumps({"base_firewall_flows": [wiki]}),
         *arguments,
     )  # fmt: skip
 
 
 def test_existing_etcd_is_not_replaced_without_data_loss_confirmation(existing_lab: RunningLab) -> None:
-    refused = deploy(existing_lab, "-e", "site_give_up=data-c1/firewall")
+    refused = deploy(existing_lab, "-e", "site_confirm_data_loss=data-c1/firewall")
     assert refused.returncode != 0
     output = " ".join(refused.stdout.split())
     assert "Etcd has data here that are not ours: /var/lib/etcd/default, " in output
-    assert "run again with site_give_up=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in output
+    assert "run again with site_confirm_data_loss=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in output
     assert "--confirm-data-loss data-c1/firewall" not in output
     assert existing_lab.run("data-c1", COUNT_ETCD_KEYS) == ALL_ETCD_KEYS
 

@@ -88,7 +88,7 @@ def test_deployment_refuses_data_loss_before_its_first_change(existing_lab: Runn
     assert result.returncode != 0
     assert "nothing was changed: " in result.stdout
     for name in ("data-a1/postgresql", "data-b1/redis", "data-c1/firewall", "app-c1/firewall"):
-        assert f"run again with site_give_up={name} (holdfast: --confirm-data-loss {name})" in result.stdout
+        assert f"run again with site_confirm_data_loss={name} (holdfast: --confirm-data-loss {name})" in result.stdout
     assert " changed " not in result.stdout.partition("\nservice ")[0]
     assert not list((existing_lab.lab.home / "secrets").iterdir())
     assert existing_lab.run("data-b1", "ls -d /var/lib/holdfast /etc/holdfast; true") == ""
@@ -96,7 +96,9 @@ def test_deployment_refuses_data_loss_before_its_first_change(existing_lab: Runn
 
 def test_existing_servers_survive_deployment_of_the_base_role(existing_lab: RunningLab) -> None:
     assert_succeeded(
-        existing_lab.play(SITE, "--tags", "base", "--limit", "data-a1,data-b1", "-e", "site_give_up=secrets/spare-b1")
+        existing_lab.play(
+            SITE, "--tags", "base", "--limit", "data-a1,data-b1", "-e", "site_confirm_data_loss=secrets/spare-b1"
+        )
     )
     assert existing_lab.run("data-a1", COUNT_ORDERS) == "1000\n"
     assert existing_lab.run("data-b1", "redis-cli dbsize") == "1000\n"

@@ -52,7 +52,7 @@ PLAY = """---
       holdfast.platform.evidence: {state: witnessed}
     - name: Verify
       ansible.builtin.import_role: {name: holdfast.platform._common, tasks_from: recorded.yml}
-      vars: {recorded_service: etcd, recorded_role: holdfast.platform.etcd, recorded_verb: verify}
+      vars: {recorded_service: etcd, recorded_role: holdfast.platform.etcd, recorded_operation: verify}
       when: verb | default(false) | bool
 """
 

@@ -20,7 +20,7 @@ HOST = "app-c1"
 PACKAGE = "tree"
 FILE = "/etc/settled/one.conf"
 TASKS: list[dict[str, Any]] = [
-    {"holdfast.platform.assess": {"founding": True}},
+    {"holdfast.platform.assess": {"bootstrap": True}},
     {"holdfast.platform.packages": {"names": [PACKAGE]}},
     {"holdfast.platform.bundle": {"name": "settled", "files": {FILE: {"content": "one\n", "mode": "0640"}}}},
 ]
@@ -30,13 +30,13 @@ Run = Callable[..., tuple[int, int]]
 @pytest.fixture
 def run(lab: RunningLab, tmp_path: Path) -> Iterator[Run]:
     """Runs all tasks and returns the number of changes and of round trips."""
-    playbook, statistics_file = tmp_path / "play.yml", tmp_path / "figures.json"
+    playbook, statistics_file = tmp_path / "play.yml", tmp_path / "stats.json"
     play = {"name": "settled", "hosts": HOST, "gather_facts": False, "become": True, "tasks": TASKS}
     playbook.write_text(f"---\n{yaml.safe_dump([play])}", encoding="utf-8")
 
     def run_playbook(*options: str) -> tuple[int, int]:
         argv = ["ansible-playbook", "-i", str(lab.inventory), str(playbook), *options]
-        environment = lab.environment(HOLDFAST_FIGURES=str(statistics_file))
+        environment = lab.environment(HOLDFAST_STATS_FILE=str(statistics_file))
         result = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False, timeout=300)
         assert result.returncode == 0, result.stdout + result.stderr
         statistics = json.loads(statistics_file.read_text(encoding="utf-8"))["services"]["settled"]

@@ -42,11 +42,11 @@ class Step:
         self.lab, self.directory = lab, directory
 
     def __call__(self, module: str, *options: str, **arguments: Any) -> tuple[subprocess.CompletedProcess[str], int]:
-        playbook, statistics_file = self.directory / "step.yml", self.directory / "figures.json"
+        playbook, statistics_file = self.directory / "step.yml", self.directory / "stats.json"
         task = {"name": "Step", f"holdfast.platform.{module}": arguments}
         play = {"name": "step", "hosts": HOST, "gather_facts": False, "become": True, "tasks": [task]}
         playbook.write_text(f"---\n{yaml.safe_dump([play])}", encoding="utf-8")
-        environment = self.lab.environment(HOLDFAST_FIGURES=str(statistics_file))
+        environment = self.lab.environment(HOLDFAST_STATS_FILE=str(statistics_file))
         argv = ["ansible-playbook", "-v", "-i", str(self.lab.inventory), str(playbook), *options]
         result = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False, timeout=300)
         return result, json.loads(statistics_file.read_text(encoding="utf-8"))["services"]["step"]["changed"]

@@ -90,7 +90,11 @@ def replace_process(argv: Sequence[str], variables: Mapping[str, str]) -> NoRetu
 
 def _call(options: Options, operation: Operation) -> Call:
     site = sites.find(options.site, options.inventories, required=operation.needs_site)
-    variables = {**operation.variables, "site_give_up": options.give_up, "site_adopt": options.adopt}
+    variables = {
+        **operation.variables,
+        "site_confirm_data_loss": options.confirm_data_loss,
+        "site_adopt": options.adopt,
+    }
     # The first -v is this command's own, unless Ansible does the printing.
     level = options.verbose if options.raw else options.verbose - 1
     verbosity = [f"-{'v' * level}"] if level > 0 else []
@@ -100,7 +104,11 @@ def _call(options: Options, operation: Operation) -> Call:
 
 
 def _overrides(options: Options) -> list[str]:
-    lines = [f"Permanently delete: {options.give_up}. This cannot be undone."] if options.give_up else []
+    lines = (
+        [f"Permanently delete: {options.confirm_data_loss}. This cannot be undone."]
+        if options.confirm_data_loss
+        else []
+    )
     if options.adopt:
         lines.append(f"Take over the existing servers and replace their configuration: {options.adopt}.")
     return lines

@@ -49,7 +49,7 @@ class Options:
     raw: bool = False
     show_command: bool = False
     verbose: int = 0
-    give_up: str = ""
+    confirm_data_loss: str = ""
     adopt: str = ""
     ansible: tuple[str, ...] = ()
 
@@ -68,7 +68,12 @@ def shared(taken: Sequence[str] = ()) -> list[click.Parameter]:
         Shared(["--verbose", "-v"], count=True, help="Show every task; -vv and more add Ansible's details."),
         Shared(["--show-command"], is_flag=True, help="Print the ansible-playbook command and exit."),
         Shared(["--raw"], is_flag=True, help="Run that command with Ansible's own output and exit code."),
-        Shared(["--confirm-data-loss", "give_up"], metavar="NAME", multiple=True, help="Allow deleting this data."),
+        Shared(
+            ["--confirm-data-loss", "confirm_data_loss"],
+            metavar="NAME",
+            multiple=True,
+            help="Allow deleting this data.",
+        ),
         Shared(["--adopt"], metavar="HOST/SERVICE", multiple=True, help="Take over this existing server."),
     ]
     for names, metavar, text in ANSIBLE:
@@ -89,9 +94,14 @@ def extract(values: dict[str, Any], rest: Sequence[str]) -> Options:
                 ansible += [f"{names[0]}={value}"] if value.startswith("-") else [names[0], value]
         elif given:
             ansible.append(names[0])
-    names_lists = {key: ",".join(filter(None, values.pop(key))) for key in ("give_up", "adopt")}
+    names_lists = {key: ",".join(filter(None, values.pop(key))) for key in ("confirm_data_loss", "adopt")}
     plain = {key: values.pop(key) for key in ("site", "inventories", "yes", "raw", "show_command", "verbose")}
-    return Options(**plain, give_up=names_lists["give_up"], adopt=names_lists["adopt"], ansible=(*ansible, *rest))
+    return Options(
+        **plain,
+        confirm_data_loss=names_lists["confirm_data_loss"],
+        adopt=names_lists["adopt"],
+        ansible=(*ansible, *rest),
+    )
 
 
 def _key(name: str) -> str:

@@ -17,7 +17,7 @@ from holdfast_cli.text import as_lines, plain
 
 RESULTS = ("runner_on_ok", "runner_on_failed", "runner_on_unreachable")
 #: A warning of Ansible, up to the next one or the next line of the progress callback.
-WARNING = re.compile(r"^\[(?:DEPRECATION )?WARNING\]: (.*?)(?=^\[|^  (?:changed|says|ok) |\Z)", re.M | re.S)
+WARNING = re.compile(r"^\[(?:DEPRECATION )?WARNING\]: (.*?)(?=^\[|^  (?:changed|message|ok) |\Z)", re.M | re.S)
 USAGE_ERROR = re.compile(r"(?:^ansible.playbook: error|(?:^|: )the command line): (.*)")
 
 

@@ -28,16 +28,16 @@ def test_deployed_site_gets_no_new_secrets(lab: RunningLab, tmp_path: Path) -> N
         assert status == 2, output
         assert "so this site lives" in output
         assert not lost.exists()
-    match = re.search(r"site_give_up=(secrets/[0-9a-f]{12}) ", output)
+    match = re.search(r"site_confirm_data_loss=(secrets/[0-9a-f]{12}) ", output)
     assert match, output
-    assert run("--check", site_give_up=match[1])[0] == 0
-    assert run("--check", site_give_up="secrets/000000000000")[0] == 2
+    assert run("--check", site_confirm_data_loss=match[1])[0] == 0
+    assert run("--check", site_confirm_data_loss="secrets/000000000000")[0] == 2
     # Only one file is missing: the others identify the site.
     shutil.copytree(original, lost)
     (lost / "base.yml").unlink()
     status, output = run()
     assert status == 2, output
-    assert f"site_give_up={match[1]}/base " in output
+    assert f"site_confirm_data_loss={match[1]}/base " in output
     assert not (lost / "base.yml").exists()
     shutil.copy(original / "base.yml", lost)
     assert run()[0] == 0

@@ -58,8 +58,8 @@ def test_a_new_empty_cluster_backup_is_not_restored_by_default(consul: Consul) -
     assert_succeeded(consul.play("backup"))
     for host in MEMBERS:
         consul.lab.run(host, f"{WIPE_DATA}; systemctl stop holdfast-backup-consul.timer")
-    loss = re.findall(r"site_give_up=(consul/\w+)", consul.play("site").stdout)[0]
-    assert_succeeded(consul.play("site", "-e", f"site_give_up={loss}"))
+    loss = re.findall(r"site_confirm_data_loss=(consul/\w+)", consul.play("site").stdout)[0]
+    assert_succeeded(consul.play("site", "-e", f"site_confirm_data_loss={loss}"))
     assert_succeeded(consul.play("backup"))
     refused = consul.play("restore")
     assert refused.returncode == 2

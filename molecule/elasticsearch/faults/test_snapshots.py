@@ -42,7 +42,7 @@ def lose_all_members(search: Search) -> str:
     refused = search.play("site")
     assert refused.returncode == 2
     assert "holds copies of an older elasticsearch" in refused.stdout, refused.stdout[-3000:]
-    return str(re.findall(r"site_give_up=(\S+)", refused.stdout)[0])
+    return str(re.findall(r"site_confirm_data_loss=(\S+)", refused.stdout)[0])
 
 
 def output(done: subprocess.CompletedProcess[str]) -> str:
@@ -131,7 +131,7 @@ def test_a_restore_after_a_new_cluster_has_taken_its_first_snapshot(search: Sear
     put(search, "/_security/user/undeclared", {"password": "the old password", "roles": []})
     put(search, "/_security/user/rotated", {"password": "the old password", "roles": []})
     name = lose_all_members(search)
-    assert "snapshots of another cluster" in output(search.play("site", "-e", f"site_give_up={name}"))
+    assert "snapshots of another cluster" in output(search.play("site", "-e", f"site_confirm_data_loss={name}"))
     create_automatic_indices(search)
     put(search, "/_security/user/rotated", {"password": "the new password", "roles": []})
     assert '"global_state": true' in run_restore(search)

@@ -67,7 +67,7 @@ def test_nodes_of_another_cluster_are_refused_until_they_are_reset(cluster: Clus
         refused = lab.make(*arguments)
         assert refused.returncode != 0
         assert "are of a server that the site has not set up" in refused.stdout
-    refused = lab.play(SITE, "-e", f"site_give_up={','.join(f'{host}/kubernetes_node' for host in hosts)}")
+    refused = lab.play(SITE, "-e", f"site_confirm_data_loss={','.join(f'{host}/kubernetes_node' for host in hosts)}")
     assert refused.returncode != 0
     for host in hosts:
         assert f"{host} is a node of a Kubernetes cluster already, which a run would break" in refused.stdout

@@ -123,13 +123,13 @@ def test_bootstrap_with_existing_backups_requires_confirmed_data_loss(lab: Runni
     wipe_cluster(lab)
     refused = lab.play(SITE, "--tags", "postgresql")
     assert refused.returncode != 0
-    assert f"site_give_up=postgresql/{old}" in " ".join(refused.stdout.split())
+    assert f"site_confirm_data_loss=postgresql/{old}" in " ".join(refused.stdout.split())
     assert not any("PG_VERSION" in lab.run(name, f"ls {DATA} 2>/dev/null || true") for name in MEMBERS)
     restore_successfully(lab)
     assert rows(lab, leader(cluster)) == ["old"]
 
     wipe_cluster(lab)
-    bootstrapped = lab.play(SITE, "--tags", "postgresql", "--extra-vars", f"site_give_up=postgresql/{old}")
+    bootstrapped = lab.play(SITE, "--tags", "postgresql", "--extra-vars", f"site_confirm_data_loss=postgresql/{old}")
     assert bootstrapped.returncode == 0, bootstrapped.stdout
     assert sql(lab, leader(cluster), "SELECT system_identifier FROM pg_control_system()") != old
     assert all(store["backups"] for store in report(lab).values()), "every store has an initial backup"

@@ -146,8 +146,8 @@ def test_restore_to_time_is_accurate_to_a_second_and_converges(
     written = psql("INSERT INTO app.kept (at) VALUES (now())")
     assert (written.returncode, written.stderr) == (0, ""), "a new write succeeds with the current password"
     assert lab.play(VERIFY, "--tags", "postgresql").returncode == 0
-    metrics_file = tmp_path / "figures.json"
-    again = lab.play(SITE, "--tags", "postgresql", HOLDFAST_FIGURES=str(metrics_file))
+    metrics_file = tmp_path / "stats.json"
+    again = lab.play(SITE, "--tags", "postgresql", HOLDFAST_STATS_FILE=str(metrics_file))
     assert again.returncode == 0, again.stdout
     services = json.loads(metrics_file.read_text(encoding="utf-8"))["services"]
     assert {name: service["changed"] for name, service in services.items()} == dict.fromkeys(services, 0)

@@ -36,10 +36,10 @@ def healthy(lab: RunningLab) -> bool:
 
 def run_site(lab: RunningLab, tmp_path: Path, *options: str) -> dict[str, Any]:
     """Run the site playbook, and return the progress callback's statistics per service."""
-    file = tmp_path / "figures.json"
+    file = tmp_path / "stats.json"
     argv: list[str | Path] = [ROOT / ".venv/bin/ansible-playbook", "-i", lab.inventory, SITE, *options]
     run = subprocess.run(
-        argv, cwd=ROOT, env=lab.environment(HOLDFAST_FIGURES=str(file)), capture_output=True, text=True, check=False
+        argv, cwd=ROOT, env=lab.environment(HOLDFAST_STATS_FILE=str(file)), capture_output=True, text=True, check=False
     )
     assert run.returncode == 0, run.stdout
     return dict(json.loads(file.read_text(encoding="utf-8"))["services"])

@@ -27,11 +27,11 @@ def test_grafana_deploys_idempotently_and_verifies(lab: RunningLab, tmp_path: Pa
     lab.run(host, "apt-get install -qy /root/grafana.deb", timeout=300)
     inventory = tmp_path / "hosts.ini"
     inventory.write_text(f"[grafana]\n{host}\n", encoding="utf-8")
-    statistics, changes = tmp_path / "figures.json", list[int]()
+    statistics, changes = tmp_path / "stats.json", list[int]()
     try:
         for playbook in ("site", "site", "verify"):
             run = (ROOT / f"playbooks/{playbook}.yml", "-i", str(inventory), "--tags", "grafana")
-            result = lab.play(*run, HOLDFAST_FIGURES=str(statistics))
+            result = lab.play(*run, HOLDFAST_STATS_FILE=str(statistics))
             assert result.returncode == 0, result.stdout + result.stderr
             changes.append(json.loads(statistics.read_text(encoding="utf-8"))["services"]["grafana"]["changed"])
         assert changes[0] > 0

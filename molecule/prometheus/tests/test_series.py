@@ -15,8 +15,8 @@ from tests.waiting import eventually
 #: Series that exist only at times: for restore-tested backups, a rotation in progress, secrets with a lifetime, and
 #: traces.
 INTERMITTENT = {
-    "holdfast_copy_proven_seconds",
-    "holdfast_rotation_begun_seconds",
+    "holdfast_restore_tested_timestamp_seconds",
+    "holdfast_rotation_started_timestamp_seconds",
     "holdfast_secret_due_seconds",
     "otelcol_exporter_lost_spans",
 }

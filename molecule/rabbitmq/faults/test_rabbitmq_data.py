@@ -199,9 +199,9 @@ def test_a_replaced_member_gets_the_version_and_the_replicas_of_the_cluster(site
     loss = f"rabbitmq/rabbit@{SECOND}.lab.internal"
     refused = output(site.play("remove", remove_host=SECOND), 2)
     assert "app/only-here holds 1 messages" in refused
-    assert f"site_give_up={loss}" in refused
+    assert f"site_confirm_data_loss={loss}" in refused
     assert site.cluster.start_time(SECOND) == start_times
-    assert_succeeded(site.play("remove", remove_host=SECOND, site_give_up=loss))
+    assert_succeeded(site.play("remove", remove_host=SECOND, site_confirm_data_loss=loss))
     lab.run(SECOND, f"dpkg -r rabbitmq-server; {EMPTY}", timeout=120)
     try:
         lab.run(SECOND, NEXT_SERIES, timeout=180)

@@ -78,7 +78,7 @@ def test_undeclared_objects_are_deleted_unless_they_hold_messages(rabbitmq: Clus
     assert "queue extra/full is declared no more, and holds 1 messages" in " ".join(result.stderr.split())
     remaining = {queue["name"] for queue in rabbitmq.api(MEMBERS[0], "/queues/extra?columns=name")}
     assert remaining == {"full"}
-    assert_succeeded(rabbitmq.play("site", "-e", "site_give_up=rabbitmq/extra"))
+    assert_succeeded(rabbitmq.play("site", "-e", "site_confirm_data_loss=rabbitmq/extra"))
     assert "extra" not in {vhost["name"] for vhost in rabbitmq.api(MEMBERS[0], "/vhosts?columns=name")}
     assert_unchanged(rabbitmq.play("site"))
 
@@ -121,9 +121,9 @@ def test_an_interrupted_bootstrap_converges_to_one_cluster(rabbitmq: Cluster, wh
     for host in MEMBERS:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
     refused = rabbitmq.play("site")
-    match = re.search(r"site_give_up=(rabbitmq/[0-9a-f]+)", refused.stdout)
+    match = re.search(r"site_confirm_data_loss=(rabbitmq/[0-9a-f]+)", refused.stdout)
     assert match, refused.stdout[-3000:]
-    confirm = ("-e", f"site_give_up={match[1]}")
+    confirm = ("-e", f"site_confirm_data_loss={match[1]}")
     rabbitmq.lab.play_and_kill(ROOT / "playbooks/site.yml", "--tags", "rabbitmq", *confirm, when=when, after=1)
     assert_succeeded(rabbitmq.play("site", *confirm))
     assert_succeeded(rabbitmq.play("verify"))

@@ -19,7 +19,7 @@
              + unchanged_options + [lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') ~ '/converge.yml'] }}
         chdir: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       environment:
-        HOLDFAST_FIGURES: "{{ unchanged_file.path }}"
+        HOLDFAST_STATS_FILE: "{{ unchanged_file.path }}"
       changed_when: false
       register: unchanged_run
 

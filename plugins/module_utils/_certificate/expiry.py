@@ -14,6 +14,9 @@ import subprocess
 import sys
 from pathlib import Path
 
+#: The metric's name, and its deprecated name.
+NAMES = ("holdfast_certificate_expiry_timestamp_seconds", "holdfast_certificate_end_seconds")
+
 
 def expiry_time(certificate: Path) -> float:
     """Return a certificate's expiry time as a Unix timestamp. Raises ValueError if it cannot be read."""
@@ -27,18 +30,18 @@ def expiry_time(certificate: Path) -> float:
 
 def metrics(directory: Path) -> tuple[str, list[str]]:
     """Return the metrics and any read errors. CA certificates (`ca.crt`) are skipped."""
-    lines = [
-        "# HELP holdfast_certificate_end_seconds When a certificate ends.",
-        "# TYPE holdfast_certificate_end_seconds gauge",
-    ]
-    problems = []
+    samples, problems = [], []
     for path in sorted(directory.glob("*/*.crt")):
         if path.name != "ca.crt":
             labels = f'service="{path.parent.name}",certificate="{path.stem}"'
             try:
-                lines.append(f"holdfast_certificate_end_seconds{{{labels}}} {expiry_time(path):.0f}")
+                samples.append(f"{{{labels}}} {expiry_time(path):.0f}")
             except ValueError as error:
                 problems.append(str(error))
+    lines = []
+    for name in NAMES:
+        lines += [f"# HELP {name} Expiry time of a certificate.", f"# TYPE {name} gauge"]
+        lines += [f"{name}{sample}" for sample in samples]
     return "\n".join(lines) + "\n", problems
 
 

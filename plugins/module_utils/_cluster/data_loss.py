@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
-#: The variable that lists the confirmed losses. docs/operations/give-up.md documents the names.
-VARIABLE = "site_give_up"
+#: The variable that lists the confirmed losses. docs/operations/data-loss.md documents the names.
+VARIABLE = "site_confirm_data_loss"
 
 
 @dataclass(frozen=True)

@@ -204,7 +204,7 @@ def ensure(state: str, wanted: Generations, *, check: bool, keys: HostKeys | Non
         if not check:
             keys.make(wanted.next, [key_type(public_key(file)) for file in by_generation.get(wanted.current, [])])
             by_generation = select_key_files(listed, keys.generation_files(), wanted)
-    elif state == "tried" and not (check and wanted.next not in by_generation):
+    elif state == "tested" and not (check and wanted.next not in by_generation):
         problems = (
             verify_new_keys(by_generation.get(wanted.next, []), keys.program)
             if wanted.next in by_generation

@@ -69,10 +69,10 @@ class Apply:
         self.client, self.name, self.namespace = client, name, namespace
         self.part_of = applyset.applyset_id(name, namespace)
 
-    def run(self, given: Sequence[object], *, check: bool, give_up: Collection[str] = ()) -> Outcome:
+    def run(self, given: Sequence[object], *, check: bool, confirm_data_loss: Collection[str] = ()) -> Outcome:
         """Apply the set after validating it with a server-side dry run. Raises Failed.
 
-        give_up: namespaces and CRDs that may be deleted with the unmanaged objects in them, see `confirmation_name`.
+        confirm_data_loss: namespaces and CRDs that may be deleted with the unmanaged objects in them, see `confirmation_name`.
         """
         manifests = [applyset.with_member_label(obj, self.part_of) for obj in applyset.parse(given)]
         declared = [applyset.key(obj) for obj in manifests]
@@ -81,7 +81,7 @@ class Apply:
         members = self._list_members(extent.kinds | recorded.kinds)
         changes = self._dry_run(manifests, members)
         undeclared = applyset.find_prunable(members, declared, recorded)
-        lost, kept = self._assess_data_loss(undeclared, give_up)
+        lost, kept = self._assess_data_loss(undeclared, confirm_data_loss)
         to_prune = [obj for obj in undeclared if not dependents.is_kept(applyset.key(obj), kept)]
         outcome = _build_outcome(changes, to_prune, lost, kept.values())
         retained = [applyset.key(obj) for obj in undeclared if obj not in to_prune]
@@ -94,7 +94,7 @@ class Apply:
         return outcome
 
     def _assess_data_loss(
-        self, left_over: Sequence[Object], give_up: Collection[str]
+        self, left_over: Sequence[Object], confirm_data_loss: Collection[str]
     ) -> tuple[list[Key], dict[Key, str]]:
         """Return the unmanaged objects that pruning deletes, and the objects kept until that loss is confirmed."""
         containers = [obj for obj in left_over if dependents.confirmation_name(obj)]
@@ -103,7 +103,7 @@ class Apply:
         for live in containers:
             unmanaged = dependents.unmanaged_objects(dependents.contents(self.client, live, served), managed)
             loss = dependents.describe_loss(live, unmanaged, unavailable)
-            if reasons := unconfirmed([loss] if loss else [], give_up):
+            if reasons := unconfirmed([loss] if loss else [], confirm_data_loss):
                 kept[applyset.key(live)] = reasons[0]
             else:
                 lost += unmanaged

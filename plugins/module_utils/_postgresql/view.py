@@ -114,7 +114,7 @@ def wait_for_healthy(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
     """
     expected = rules.Expected(params["members"], params["synchronous"])
     client = patroni_rest.Client(params["patroni_urls"], ca_path=params["ca"])
-    deadline = time.monotonic() + params["patience"]
+    deadline = time.monotonic() + params["timeout"]
     while True:
         try:
             _, cluster = client.first("/cluster")

@@ -24,8 +24,8 @@ def missing(
 
     :raises InvalidError: a binary is not in the lock file.
     """
-    installed = {program for service in services if service.name in known for program in service.programs}
-    needed = {service.title: {*service.programs} - installed for service in services if service.name not in known}
+    installed = {program for service in services if service.name in known for program in service.binaries}
+    needed = {service.title: {*service.binaries} - installed for service in services if service.name not in known}
     required = sorted(set().union(*needed.values()))
     if not required:
         return

@@ -63,7 +63,7 @@ def _panel(panel: Mapping[str, Any], number: int) -> dict[str, Any]:
         "id": number + 1,
         "type": "timeseries",
         "title": panel["title"],
-        "description": panel["shows"],
+        "description": panel["description"],
         "gridPos": {"x": column * WIDTH, "y": row * HEIGHT, "w": WIDTH, "h": HEIGHT},
         "datasource": SOURCE,
         "targets": [{"refId": "A", "datasource": SOURCE, "expr": panel["query"], "legendFormat": "__auto"}],

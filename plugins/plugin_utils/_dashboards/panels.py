@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DASHBOARD_KEYS
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
@@ -24,7 +26,7 @@ ZONE = "$zone"
 def dashboards(services: Iterable[Service]) -> list[dict[str, Any]]:
     """Return {name, title, panels} for the site overview and for each service that defines panels.
 
-    A panel is {title, shows, unit, query}. The overview has the panels that services mark with `site`: first those of
+    A panel is {title, description, unit, query}. The overview has the panels that services mark with `site`: first those of
     the scraping service, then those of the hosts. A dashboard without panels is omitted.
 
     :raises InvalidError: a file is invalid.
@@ -34,7 +36,7 @@ def dashboards(services: Iterable[Service]) -> list[dict[str, Any]]:
         file = next((path for name in FILES if (path := service.directory / name).is_file()), None)
         if file is None:
             continue
-        document = read(file)
+        document = rename_keys(read(file), DASHBOARD_KEYS)
         if problems := schema_problems(document, "dashboard", str(file)):
             raise InvalidError(problems)
         prefix = "" if service.scrapes else f"{document['title']}: "

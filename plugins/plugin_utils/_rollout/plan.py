@@ -149,8 +149,8 @@ def _turn(request: Request, site: Site, host: str) -> dict[str, Any]:
         "healthy": [item.name for item in services if member_state(result, item.name) == "healthy"],
         "peers": peers,
         "helpers": helpers,
-        "maintenance": [item.role for item in services if "maintenance" in item.verbs],
-        "switchover": {item.name: item.role for item in services if "switchover" in item.verbs},
+        "maintenance": [item.role for item in services if "maintenance" in item.operations],
+        "switchover": {item.name: item.role for item in services if "switchover" in item.operations},
     }
 
 

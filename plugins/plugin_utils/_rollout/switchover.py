@@ -28,9 +28,11 @@ def plan(service: Service, target: str, site: Site) -> dict[str, Any]:
     }
     if reports and all(report["serving"] and report["leader"] is None for report in reports.values()):
         raise Refused(f"{service.name} has no leader to switch over")
-    has_own_tasks = "switchover" in service.verbs
+    has_own_tasks = "switchover" in service.operations
     if not has_own_tasks and service.leader:
-        raise Refused(f"{service.name} has no tasks/switchover.yml, or its descriptor does not list it under `verbs`")
+        raise Refused(
+            f"{service.name} has no tasks/switchover.yml, or its descriptor does not list it under `operations`"
+        )
     leaders = sorted(host for host, report in reports.items() if report["leader"])
     if not leaders:
         raise Refused(f"no reachable member of {service.name} in this run is the leader")

@@ -11,15 +11,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import METRICS
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.evidence import Record
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotation import next_rotation
 
 HELP = {
-    "holdfast_secret_created_seconds": "When the value of a secret was made.",
-    "holdfast_secret_due_seconds": "When the lifetime of a secret is over.",
-    "holdfast_rotation_begun_seconds": "When a rotation began that has not ended.",
-    "holdfast_copy_proven_seconds": "When a copy was last restored; before the first time, since when there are some.",
+    "holdfast_secret_created_seconds": "Creation time of a secret's value.",
+    "holdfast_secret_due_seconds": "Time at which a secret is due for rotation.",
+    "holdfast_rotation_started_timestamp_seconds": "Start time of a rotation in progress.",
+    "holdfast_restore_tested_timestamp_seconds": "Time of the last restore or drill; until then, when backups began.",
 }
 
 
@@ -33,11 +34,13 @@ def metrics(secrets: Mapping[str, Secret], records: Iterable[Record], drilled: I
         *_secret_samples(secrets),
         *_restore_test_samples(secrets, records, set(drilled)),
     ]:
-        samples[name].append(f'{name}{{{label}="{key}"}} {timestamp.timestamp():.0f}')
+        samples[name].append(f'{{{label}="{key}"}} {timestamp.timestamp():.0f}')
+    exported = {name: name for name in HELP} | {old: new for old, new in METRICS.items() if new in HELP}
     return "".join(
-        f"# HELP {name} {HELP[name]}\n# TYPE {name} gauge\n" + "\n".join([*lines, ""])
-        for name, lines in samples.items()
-        if lines
+        f"# HELP {name} {HELP[current]}\n# TYPE {name} gauge\n"
+        + "".join(f"{name}{line}\n" for line in samples[current])
+        for name, current in exported.items()
+        if samples[current]
     )
 
 
@@ -48,7 +51,12 @@ def _secret_samples(secrets: Mapping[str, Secret]) -> Iterator[tuple[str, str, s
         if due := next_rotation(secret):
             yield "holdfast_secret_due_seconds", "secret", path, due
         if secret.journal:
-            yield "holdfast_rotation_begun_seconds", "secret", path, datetime.fromisoformat(secret.journal.began)
+            yield (
+                "holdfast_rotation_started_timestamp_seconds",
+                "secret",
+                path,
+                datetime.fromisoformat(secret.journal.began),
+            )
 
 
 def _restore_test_samples(
@@ -62,4 +70,4 @@ def _restore_test_samples(
         if restored and record.get("service") in last_tested:
             last_tested[record["service"]] = record["time"]
     for service, timestamp in sorted(last_tested.items()):
-        yield "holdfast_copy_proven_seconds", "service", service, datetime.fromisoformat(timestamp)
+        yield "holdfast_restore_tested_timestamp_seconds", "service", service, datetime.fromisoformat(timestamp)

@@ -25,6 +25,8 @@ from typing import Any
 from ansible import constants
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DESCRIPTOR_KEYS
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
@@ -210,7 +212,7 @@ class Service:
     follows: services whose upgrade also converges this one.
     types: {role variable: declaration}, in the format of `_site/quantities.py`.
     verbatim: variables whose values are passed to the service as written.
-    programs: the binaries that its hosts install from the mirror.
+    binaries: the binaries that its hosts install from the mirror.
     data: patterns of files that reveal existing data of such a server, whoever installed it.
     units: the systemd units of a member, the main unit first; None if the descriptor does not list them.
     leader: an endpoint that returns status 200 only on the leader.
@@ -243,9 +245,9 @@ class Service:
     types: Mapping[str, Mapping[str, Any]]
     verbatim: tuple[str, ...]
     packages: tuple[str, ...]
-    programs: tuple[str, ...]
+    binaries: tuple[str, ...]
     data: tuple[str, ...]
-    verbs: tuple[str, ...]
+    operations: tuple[str, ...]
     hosts: Mapping[str, str]
     last: tuple[str, ...]
     follows: tuple[str, ...]
@@ -253,13 +255,13 @@ class Service:
     leader: Endpoint | None = None
     connect: Connect | None = None
 
-    def host_pattern(self, verb: str) -> str:
+    def host_pattern(self, operation: str) -> str:
         """Return the host pattern of an operation, or an empty string if another service calls the operation.
 
         An ordinary inventory has no group for a service that runs on every host.
         """
         default = f"{{{{ '{self.name}' if '{self.name}' in groups else 'all' }}}}" if self.everywhere else self.name
-        return self.hosts.get(verb, default)
+        return self.hosts.get(operation, default)
 
     def path(self, secret: str) -> str:
         """Return `owner/name` for a secret in the descriptor, which may belong to this service or to another."""
@@ -288,7 +290,7 @@ class Service:
     @property
     def rotates(self) -> bool:
         """Whether it takes part in rotations. Without a `rotate` operation, its `main` operation applies them."""
-        return "rotate" in self.verbs or bool(self.secrets or self.certificates or self.reads)
+        return "rotate" in self.operations or bool(self.secrets or self.certificates or self.reads)
 
 
 @dataclass(frozen=True)
@@ -310,15 +312,15 @@ class Catalogue:
                 [Problem("catalog", "service", name, "unknown service", nearest(name, self.services))]
             ) from None
 
-    def plays(self, verb: str) -> list[Service]:
+    def plays(self, operation: str) -> list[Service]:
         """Return the services that support an operation, in play order. Removal runs in reverse dependency order."""
         ordered = [self.services[name] for name in self.order()]
-        supported = [one for one in ordered if verb in one.verbs or (verb == "rotate" and one.rotates)]
-        supported = [one for one in supported if one.host_pattern(verb)]
-        if verb == "remove":
+        supported = [one for one in ordered if operation in one.operations or (operation == "rotate" and one.rotates)]
+        supported = [one for one in supported if one.host_pattern(operation)]
+        if operation == "remove":
             supported.reverse()
-        late = {one.name for one in ordered if verb in one.last}
-        for one in ordered if verb == "main" else ():  # a deployment must respect `after`
+        late = {one.name for one in ordered if operation in one.last}
+        for one in ordered if operation == "main" else ():  # a deployment must respect `after`
             if late.intersection(one.after):
                 late.add(one.name)
         return sorted(supported, key=lambda service: service.name in late)
@@ -471,7 +473,7 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
             continue
         try:
             role_name = f"{collection}.{name}" if collection else str(role)
-            descriptors[name] = _Descriptor(read(path, file), file, role_name, role)
+            descriptors[name] = _Descriptor(rename_keys(read(path, file), DESCRIPTOR_KEYS), file, role_name, role)
         except InvalidError as error:
             problems += error.problems
     if problems:
@@ -577,9 +579,9 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         types=document.get("types", {}),
         verbatim=tuple(document.get("verbatim", ())),
         packages=tuple(document.get("packages", ())),
-        programs=tuple(document.get("programs", ())),
+        binaries=tuple(document.get("binaries", ())),
         data=tuple(document.get("data", ())),
-        verbs=tuple(document["verbs"]),
+        operations=tuple(document["operations"]),
         hosts=document.get("hosts", {}),
         last=tuple(document.get("last", ())),
         follows=tuple(document.get("follows", ())),

@@ -25,7 +25,7 @@ PARTS = Path(__file__).resolve().parents[3] / "playbooks/parts"
 DEPLOYED: set[str] = set()
 
 
-def selected(value: object, catalogue: Catalogue, verb: str = "main") -> list[str]:
+def selected(value: object, catalogue: Catalogue, operation: str = "main") -> list[str]:
     """Return the services that `site_service` selects, as a list or comma-separated names. `all` selects every service.
 
     :raises CatalogueError: a name is not a service that supports the operation, or the value would restore everything.
@@ -33,13 +33,13 @@ def selected(value: object, catalogue: Catalogue, verb: str = "main") -> list[st
     words = value if isinstance(value, list | tuple) else str(value or "").split(",")
     names = [name for word in words if (name := str(word).strip())]
     supported = (
-        [service.name for service in catalogue.plays(verb)]
-        if verb not in ANY_TAG_OPERATIONS
+        [service.name for service in catalogue.plays(operation)]
+        if operation not in ANY_TAG_OPERATIONS
         else list(catalogue.services)
     )
-    if names == ["all"] and verb != "restore":
+    if names == ["all"] and operation != "restore":
         return supported
-    reason = "unknown service" if verb in ANY_TAG_OPERATIONS else f"no service of this name supports {verb}"
+    reason = "unknown service" if operation in ANY_TAG_OPERATIONS else f"no service of this name supports {operation}"
     if unknown := [name for name in names if name not in supported]:
         raise CatalogueError(
             [Problem("the command line", "site_service", one, reason, nearest(one, supported)) for one in unknown]
@@ -54,7 +54,7 @@ def selected_by_tags(catalogue: Catalogue, tags: Collection[str]) -> Set[str]:
 
 
 def text(
-    verb: str,
+    operation: str,
     catalogue: Catalogue,
     tags: Collection[str] = (),
     groups: Collection[str] = (),
@@ -70,15 +70,15 @@ def text(
     :raises CatalogueError: a tag is not a service that supports the operation, so Ansible would do nothing and
         succeed. Or `never` would select every restore.
     """
-    services = catalogue.plays(verb)
+    services = catalogue.plays(operation)
     supported = [service.name for service in services]
-    unknown = [] if verb in ANY_TAG_OPERATIONS else [tag for tag in tags if tag not in {*supported, *SPECIAL_TAGS}]
+    unknown = [] if operation in ANY_TAG_OPERATIONS else [tag for tag in tags if tag not in {*supported, *SPECIAL_TAGS}]
     if unknown:
-        reason = f"no service of this name supports {verb}"
+        reason = f"no service of this name supports {operation}"
         raise CatalogueError(
             [Problem("the command line", "--tags", tag, reason, nearest(tag, supported)) for tag in unknown]
         )
-    if verb == "restore" and tags and not chosen:
+    if operation == "restore" and tags and not chosen:
         named = [tag for tag in tags if tag not in SPECIAL_TAGS]
         if "never" in tags and not named:
             reason, fix = "would restore every service", f"specify the service: {', '.join(sorted(supported))}"
@@ -86,12 +86,15 @@ def text(
         tags = named
     loader = FileSystemLoader(PARTS)
     jinja = Environment(loader=loader, undefined=StrictUndefined, trim_blocks=True)  # noqa: S701 - YAML, no HTML
-    play = jinja.select_template([f"{verb}.yml.j2", "recorded.yml.j2"])
+    play = jinja.select_template([f"{operation}.yml.j2", "recorded.yml.j2"])
     known = catalogue.services.keys()
-    included = known if verb == "rotate" else set(chosen) or selected_by_tags(catalogue, tags)
+    included = known if operation == "rotate" else set(chosen) or selected_by_tags(catalogue, tags)
     services = [service for service in services if service.name in included]
     services = [one for one in services if one.is_in_inventory(groups or known)] or services
-    following = [one for one in catalogue.plays("main") if verb == "upgrade" and included & set(one.follows)]
+    following = [one for one in catalogue.plays("main") if operation == "upgrade" and included & set(one.follows)]
     return play.render(
-        verb=verb, services=services, following=following, on_request=verb in EXPLICIT_OPERATIONS and not chosen
+        operation=operation,
+        services=services,
+        following=following,
+        on_request=operation in EXPLICIT_OPERATIONS and not chosen,
     )

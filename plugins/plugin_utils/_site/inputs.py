@@ -23,6 +23,7 @@ import yaml
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.template import trust_as_template
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DATA_LOSS_VARIABLE
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import ROLES, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks, quantities, templates
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
@@ -39,7 +40,8 @@ Option = Mapping[str, Any]
 #: Variables that several roles or the playbooks read, and that are in no role's specification.
 _SITE: Mapping[str, Option] = {
     **{f"site_{name}": {"type": "networks"} for name in ("admin", "clients", "pod_network", "service_network")},
-    **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "give_up", "network_policies", "ports", "secrets")},
+    **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "network_policies", "ports", "secrets")},
+    **{name: {"type": "raw"} for name in ("site_confirm_data_loss", DATA_LOSS_VARIABLE)},
     **{f"secrets_{name}": {"type": "raw"} for name in ("backend", "dir", "kv", "vault_password_file")},
 }
 

@@ -112,7 +112,7 @@ def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry
         "leader": leaders[0] if len(leaders) == 1 else None,
         "members": members,
         "lag_unit": next((report["lag_unit"] for report in reports if report["lag_unit"]), None),
-        "backed_up": "backup" in service.verbs,
+        "backed_up": "backup" in service.operations,
         "last_backup": _time(last),
         "last_restore_test": _time(site["restore_tests"].get(service.name)),
         "certificate_expires": _time(expires),

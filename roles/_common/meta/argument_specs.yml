@@ -1,18 +1,18 @@
 ---
 argument_specs:
-  figures:
+  site_metrics:
     short_description: Export the controller's metrics to Prometheus
     description: Covers the age of secrets, rotations in progress, and backups that passed a restore test.
     options: {}
-  copied:
+  backup_metrics:
     short_description: Back up a cluster to its repositories
-    description: The responsible member takes the backup. Stores the statistics in the fact recorded_figures.
+    description: The responsible member takes the backup. Stores the statistics in the fact recorded_metrics.
     options:
-      copied_service:
+      backup_metrics_service:
         description: The service. Its backup settings are stored under this name on the host.
         type: str
         required: true
-      copied_figures:
+      backup_metrics_keys:
         description: Statistics from the backup's manifest to record.
         type: list
         elements: str
@@ -20,14 +20,14 @@ argument_specs:
   recorded:
     short_description: Run an operation of a service and record it in the audit log
     description: >-
-      Records the start and the end, with the cause of any failure. The operation stores its statistics in the fact recorded_figures, which it sets in
+      Records the start and the end, with the cause of any failure. The operation stores its statistics in the fact recorded_metrics, which it sets in
       a run_once task.
     options:
       recorded_service:
         description: The service whose role implements the operation.
         type: str
         required: true
-      recorded_verb:
+      recorded_operation:
         description: The operation, which is the name of a task file in the role.
         type: str
         required: true
@@ -75,7 +75,7 @@ argument_specs:
     short_description: Upgrade the members of a cluster one at a time, with the leader last
     description: >-
       Run this after the upgrade module has downloaded the pending packages. The service, the packages and the guard come from module_defaults.
-      Stores the statistics in the fact recorded_figures.
+      Stores the statistics in the fact recorded_metrics.
     options:
       upgraded_leads:
         description: Whether this member was the leader when its packages were downloaded.

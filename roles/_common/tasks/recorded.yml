@@ -3,7 +3,7 @@
 # hosts, leaves a start record without an end record.
 - name: Record the start of the operation
   holdfast.platform.evidence:
-    operation: "{{ recorded_verb }}"
+    operation: "{{ recorded_operation }}"
     service: "{{ recorded_service }}"
     outcome: started
     hosts: "{{ ansible_play_hosts_all }}"
@@ -19,29 +19,30 @@
 
 - name: Reset the facts of the previous operation
   ansible.builtin.set_fact:
-    recorded_figures: {}  # noqa: var-naming[no-role-prefix]
+    recorded_metrics: {}  # noqa: var-naming[no-role-prefix]
+    recorded_figures: {}  # noqa: var-naming[no-role-prefix] - the deprecated name
     __common_follower: {}
     __common_failed: ""
 
 # Members are stopped on purpose, one at a time, and the operator is watching the run. If the run is killed, the silence expires.
 - name: Silence the service's alerts
   ansible.builtin.include_tasks: silenced.yml
-  when: &silent recorded_verb in ['upgrade', 'restore', 'remove']
+  when: &silent recorded_operation in ['upgrade', 'restore', 'remove']
   vars: &silence
     silenced_labels: {service: "{{ recorded_service }}"}
-    silenced_why: "{{ recorded_verb }}"
+    silenced_why: "{{ recorded_operation }}"
 
 - name: Run the operation and capture any failure
   block:
     - name: Run the operation
       ansible.builtin.include_role:
         name: "{{ recorded_role }}"
-        tasks_from: "{{ recorded_verb }}.yml"
+        tasks_from: "{{ recorded_operation }}.yml"
   rescue:
     - name: Save the cause of the failure
       ansible.builtin.set_fact:
         __common_failed: >-
-          {{ (ansible_failed_task | default({'name': recorded_verb})).name }}: {{ (ansible_failed_result | default({})).msg | default('failed') }}
+          {{ (ansible_failed_task | default({'name': recorded_operation})).name }}: {{ (ansible_failed_result | default({})).msg | default('failed') }}
 
 - name: Expire the silence of the service's alerts
   ansible.builtin.include_tasks: silenced.yml
@@ -53,11 +54,12 @@
 - name: Record the end of the operation
   holdfast.platform.evidence:
     id: "{{ __common_started.id }}"
-    operation: "{{ recorded_verb }}"
+    operation: "{{ recorded_operation }}"
     service: "{{ recorded_service }}"
     outcome: "{{ 'failed' if __common_reasons else 'succeeded' }}"
     hosts: "{{ ansible_play_hosts_all }}"
-    figures: "{{ ansible_play_hosts | map('extract', hostvars, 'recorded_figures') | combine }}"
+    metrics: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'recorded_figures') | combine(ansible_play_hosts | map('extract', hostvars, 'recorded_metrics')) }}
     reasons: "{{ __common_reasons }}"
     unreachable: "{{ (ansible_play_hosts_all | difference(ansible_play_hosts) | difference(__common_reasons)) | union(__common_unreachable) }}"
   vars:
@@ -77,5 +79,5 @@
 
 - name: Fail the hosts on which the operation failed
   ansible.builtin.fail:
-    msg: "{{ recorded_verb }} of {{ recorded_service }} failed on this host; the audit log records it as operation {{ __common_started.id }}"
+    msg: "{{ recorded_operation }} of {{ recorded_service }} failed on this host; the audit log records it as operation {{ __common_started.id }}"
   when: __common_failed | length > 0

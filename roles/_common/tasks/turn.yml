@@ -29,7 +29,7 @@
     service: "{{ turn_plan.service }}"
     outcome: "{{ 'failed' if __common_cause is defined else 'succeeded' }}"
     hosts: ["{{ inventory_hostname }}"]
-    figures: {host: "{{ inventory_hostname }}"}
+    metrics: {host: "{{ inventory_hostname }}"}
     reasons: "{{ {inventory_hostname: __common_cause} if __common_cause is defined else {} }}"
 
 - name: Stop the operation

@@ -38,5 +38,5 @@
 - name: Report the upgrade results
   ansible.builtin.import_tasks: told.yml
   vars:
-    told_results: >-
+    upgrade_summary_results: >-
       {{ (ansible_play_hosts | map('extract', hostvars, '__common_follower')) + (ansible_play_hosts | map('extract', hostvars, '__common_leader')) }}

@@ -26,4 +26,4 @@ connect:
   user: admin
   secret: web
   example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/api/v2/alerts"]
-verbs: [main, verify]
+operations: [main, verify]

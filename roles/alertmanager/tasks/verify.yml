@@ -5,4 +5,4 @@
     checks:
       - argv: [amtool, "--http.config.file=/etc/holdfast/alertmanager/client.yml", "--alertmanager.url={{ __alertmanager_url }}", -o, json, cluster, show]
         expect: "{{ __alertmanager_members_pattern }}"
-        says: the Alertmanager cluster is missing members
+        failure_message: the Alertmanager cluster is missing members

@@ -36,7 +36,7 @@ __alertmanager_files:
 
 __alertmanager_template_files: >-
   {{ query('holdfast.platform.documents', alertmanager_template_files | holdfast.platform.listed, format='text', variable='alertmanager_template_files')
-  | holdfast.platform.alertmanager_template_files('/etc/holdfast/alertmanager/templates') }}
+  | holdfast.platform.alertmanager_template_files('/etc/holdfast/alertmanager/templates') | holdfast.platform.deprecated_alerts }}
 
 # Templates that exist only on the hosts may define any name.
 __alertmanager_problems: >-
@@ -44,7 +44,7 @@ __alertmanager_problems: >-
   none if alertmanager_templates | holdfast.platform.listed else __alertmanager_template_files.values() | map(attribute='content') | list) }}
 
 # `nobody` is a receiver without integrations, for alerts that should not notify anyone.
-__alertmanager_receivers: "{{ [{'name': 'nobody'}] + alertmanager_receivers }}"
+__alertmanager_receivers: "{{ [{'name': 'nobody'}] + alertmanager_receivers | holdfast.platform.deprecated_alerts }}"
 __alertmanager_config:
   global: "{{ alertmanager_global }}"
   route:
@@ -53,8 +53,8 @@ __alertmanager_config:
     group_wait: "{{ alertmanager_group_wait | holdfast.platform.typed('alertmanager_group_wait') }}"
     group_interval: "{{ alertmanager_group_interval | holdfast.platform.typed('alertmanager_group_interval') }}"
     repeat_interval: "{{ alertmanager_repeat_interval | holdfast.platform.typed('alertmanager_repeat_interval') }}"
-    routes: "{{ [__alertmanager_watchdog] + alertmanager_routes }}"
-  inhibit_rules: "{{ __alertmanager_inhibit_rules + alertmanager_inhibit_rules }}"
+    routes: "{{ [__alertmanager_watchdog] + alertmanager_routes | holdfast.platform.deprecated_alerts }}"
+  inhibit_rules: "{{ __alertmanager_inhibit_rules + alertmanager_inhibit_rules | holdfast.platform.deprecated_alerts }}"
   receivers: "{{ __alertmanager_receivers }}"
   time_intervals: "{{ alertmanager_time_intervals }}"
   templates: "{{ __alertmanager_template_files | list + alertmanager_templates | holdfast.platform.listed }}"
@@ -69,8 +69,8 @@ __alertmanager_inhibit_rules:
   - {source_matchers: [alertname="HostDown"], target_matchers: ['alertname=~"MemberDown|EndpointDown"'], equal: [host]}
   - {source_matchers: [alertname="MemberDown"], target_matchers: [alertname="EndpointDown"], equal: [service, host]}
   - {source_matchers: [alertname="RabbitmqMajorityLost"], target_matchers: ['alertname=~"QueueQuorumLost|QueueUnavailable"']}
-  - source_matchers: [alertname="ErrorBudgetBurns", severity="critical"]
-    target_matchers: [alertname="ErrorBudgetBurns", severity="warning"]
+  - source_matchers: [alertname="ErrorBudgetBurnRateHigh", severity="critical"]
+    target_matchers: [alertname="ErrorBudgetBurnRateHigh", severity="warning"]
     equal: [service]
 
 __alertmanager_stopped: "{{ 'start ' ~ __alertmanager_unit in __alertmanager_pending.steps | default([]) }}"

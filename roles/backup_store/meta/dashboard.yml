@@ -2,7 +2,7 @@
 title: Backups
 panels:
   - title: Age of the latest backup
-    shows: By service and backup store. A line that keeps rising means that the service has no new backups.
+    description: By service and backup store. A line that keeps rising means that the service has no new backups.
     unit: seconds
     query: >-
       time() - (

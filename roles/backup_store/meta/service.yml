@@ -14,5 +14,5 @@ types:
   backup_store_quota: {type: size, unit: B, min: 1MiB}
   backup_store_keep_deleted: {type: duration, unit: d}
 units: [holdfast-backup-store.service]
-verbs: [main, verify, rotate]
+operations: [main, verify, rotate]
 last: [rotate]    # servers accept a new secret before their clients use it

@@ -27,11 +27,12 @@ __backup_store_service_quotas: >-
 __backup_store_checks:
   - argv: [ssh-keyscan, -T, "5", -t, ed25519, -p, "{{ backup_store_port | string }}", "{{ __backup_store_self.address }}"]
     expect: "{{ backup_store_host_key | holdfast.platform.ssh_public_key | regex_escape }}"
-    says: the SFTP server does not respond with its host key
-  - {argv: [/usr/local/lib/holdfast/backup-store, check], expect: ^every account, says: an account does not match the configuration}
+    failure_message: the SFTP server does not respond with its host key
+  - {argv: [/usr/local/lib/holdfast/backup-store, check], expect: ^every account, failure_message: an account does not match the configuration}
 
 # The keys whose rotation is in the current phase.
 __backup_store_rotating: "{{ lookup('holdfast.platform.backup_rotation', backup_store_rotation_phase, 'backup_store').secrets }}"
 
 # Images, on any backup store, whose data loss the operator has confirmed in a list or a comma-separated string.
-__backup_store_confirmed_images: "{{ [site_give_up | default([])] | flatten | join(',') | split(',') | map('trim') | select('match', 'image/') | list }}"
+__backup_store_confirmed_images: >-
+  {{ [site_confirm_data_loss | default([]), site_give_up | default([])] | flatten | join(',') | split(',') | map('trim') | select('match', 'image/') | list }}

@@ -19,4 +19,4 @@ types:
   base_confirm_within: {type: duration, unit: s}
   base_journal_size: {type: size, unit: B, min: 1MiB, allow: [0]}
 units: []
-verbs: [main, verify, rotate]
+operations: [main, verify, rotate]

@@ -16,7 +16,7 @@
 
 - name: Test the SSH host keys
   holdfast.platform.ssh_host_keys:
-    state: "{{ {'verified': 'tried', 'drained': 'served', 'retired': 'trimmed'}[base_rotation_phase] }}"
+    state: "{{ {'verified': 'tested', 'drained': 'served', 'retired': 'trimmed'}[base_rotation_phase] }}"
     known_hosts: "{{ base_known_hosts }}"
   when: "'base/ssh_host_keys' in __base_rotating_own and base_rotation_phase in ['verified', 'drained', 'retired']"
 

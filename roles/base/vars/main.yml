@@ -56,25 +56,25 @@ __base_validate:
 __base_name: "{{ inventory_hostname | regex_replace(*__base_short_name) | replace('.', '-') }}"
 __base_short_name: ['^(?![0-9.]+$)([^.]+)\..*$', '\1']
 # The current host name, as collected at the start of a site deployment. This saves a module call.
-__base_current_name: "{{ (site_found | default({})).name | default('') }}"
+__base_current_name: "{{ (site_assessment | default({})).name | default('') }}"
 
 # The checks that `verify` runs on a host.
 __base_checks:
-  - {argv: [hostname], expect: "^{{ __base_name }}$", says: the host name is not the expected one}
-  - {argv: [/usr/sbin/sshd, -T], expect: ^passwordauthentication no$, says: sshd accepts passwords}
+  - {argv: [hostname], expect: "^{{ __base_name }}$", failure_message: the host name is not the expected one}
+  - {argv: [/usr/sbin/sshd, -T], expect: ^passwordauthentication no$, failure_message: sshd accepts passwords}
   - argv: [/usr/sbin/sshd, -T]
     expect: "^permitrootlogin {{ {'prohibit-password': 'without-password'}[base_ssh_root] | default('no') }}$"
-    says: the sshd root login setting differs from base_ssh_root
+    failure_message: the sshd root login setting differs from base_ssh_root
   - argv: [chronyc, -n, tracking]
     expect: "^Leap status +: {{ base_time_servers | holdfast.platform.listed | ternary('Normal', '') }}"
-    says: chrony is not synchronized with a time server
+    failure_message: chrony is not synchronized with a time server
   - argv: [getent, hosts, "{{ __base_last_host.fqdn }}"]
     expect: "^{{ __base_last_host.address | regex_escape }}\\s"
-    says: the name of a site host does not resolve on this host
+    failure_message: the name of a site host does not resolve on this host
 __base_firewall_checks:
   - argv: [/usr/sbin/nft, list, chain, inet, holdfast, input]
     expect: policy drop;
-    says: the firewall does not drop undeclared traffic
+    failure_message: the firewall does not drop undeclared traffic
 __base_last_host: "{{ lookup('holdfast.platform.hosts', 'site') | last }}"
 
 # The base role's own secrets whose rotation is in the current phase.

@@ -19,15 +19,15 @@ groups:
 
       # A 99.9% SLO allows 43 minutes in 30 days. Each burn rate also has a short window, which resolves the alert soon after recovery:
       # https://sre.google/workbook/alerting-on-slos/ Long windows skip new services, where one minute would be a large share of the history.
-      - alert: ErrorBudgetBurns
+      - alert: ErrorBudgetBurnRateHigh
         expr: >-
           1 - avg_over_time(service:probe_success:max[1h]) > 14.4 * 0.001
           and 1 - avg_over_time(service:probe_success:max[5m]) > 14.4 * 0.001
         labels: {severity: critical, window: 1h}
         annotations:
           summary: "{{ $labels.service }} was unavailable for {{ $value | humanizePercentage }} of the last hour; the error budget is 0.1%"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
-      - alert: ErrorBudgetBurns
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburnratehigh
+      - alert: ErrorBudgetBurnRateHigh
         expr: >-
           1 - avg_over_time(service:probe_success:max[6h]) > 6 * 0.001
           and 1 - avg_over_time(service:probe_success:max[30m]) > 6 * 0.001
@@ -35,21 +35,21 @@ groups:
         labels: {severity: critical, window: 6h}
         annotations:
           summary: "{{ $labels.service }} was unavailable for {{ $value | humanizePercentage }} of the last 6 hours; the error budget is 0.1%"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburnratehigh
 
       # Checks the certificate that is served, which may differ from the one on disk.
-      - alert: CertificateEnds
+      - alert: CertificateExpiringSoon
         expr: min by (service, host, zone) (probe_ssl_earliest_cert_expiry) - time() < 7 * 24 * 3600
         for: 1h
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.service }} on {{ $labels.host }} serves a certificate that expires in {{ $value | humanizeDuration }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateexpiringsoon
 
   - name: holdfast/blackbox_exporter/slow
     interval: 1m
     rules:
-      - alert: ErrorBudgetBurns
+      - alert: ErrorBudgetBurnRateHigh
         expr: >-
           1 - avg_over_time(service:probe_success:max[3d]) > 0.001
           and 1 - avg_over_time(service:probe_success:max[6h]) > 0.001
@@ -57,7 +57,7 @@ groups:
         labels: {severity: warning, window: 3d}
         annotations:
           summary: "{{ $labels.service }} was unavailable for {{ $value | humanizePercentage }} of the last 3 days; the error budget is 0.1%"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburns
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburnratehigh
 
       - alert: ConfigReloadFailed
         expr: blackbox_exporter_config_last_reload_successful == 0

@@ -12,4 +12,4 @@ probes: probes
 metrics: {port: probes}
 logs: {units: [prometheus-blackbox-exporter.service]}
 units: [prometheus-blackbox-exporter.service]
-verbs: [main, verify]
+operations: [main, verify]

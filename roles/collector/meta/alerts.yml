@@ -2,7 +2,7 @@
 groups:
   - name: collector
     rules:
-      - alert: LinesWait
+      - alert: LogExportBacklog
         expr: >-
           max by (host, zone, data_type) (otelcol_exporter_queue_size)
           / max by (host, zone, data_type) (otelcol_exporter_queue_capacity) > 0.25
@@ -10,15 +10,15 @@ groups:
         labels: {severity: warning, service: collector}
         annotations:
           summary: "The disk queue for {{ $labels.data_type }} on {{ $labels.host }} is {{ $value | humanizePercentage }} full"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#lineswait
-      - alert: LinesRefused
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logexportbacklog
+      - alert: LogRecordsRejected
         expr: >-
           sum by (host, zone) (increase(otelcol_exporter_lost_log_records[1h])) > 0
           or sum by (host, zone) (increase(otelcol_exporter_lost_spans[1h])) > 0
         labels: {severity: warning, service: collector}
         annotations:
           summary: "{{ $value | humanize }} log records or spans from {{ $labels.host }} were permanently rejected in the last hour"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#linesrefused
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logrecordsrejected
 
   - name: holdfast/collector/slow
     interval: 1m

@@ -16,11 +16,11 @@ certificates:
 connects: {elasticsearch: http, loki: http}
 reads: [logs/writer]
 metrics: {port: metrics}
-programs: [collector]
+binaries: [collector]
 logs: {units: [holdfast-collector.service]}
 types:
   collector_slow: {type: duration, unit: ms}
   collector_queue: {type: size, unit: MiB, min: 1MiB}
   collector_verify_timeout: {type: duration, unit: s, max: 9m}      # the search covers the last ten minutes
 units: [holdfast-collector.service]
-verbs: [main, verify]
+operations: [main, verify]

@@ -39,7 +39,7 @@ uses:
   etcd: {secret: etcd, prefixes: [/holdfast/consul/]}
 connects: {etcd: client}
 backup: {method: restic, every: 1h}
-programs: [consul]
+binaries: [consul]
 data: [/var/lib/consul/raft/raft.db, /var/lib/consul/raft/wal]     # newer versions write wal/ instead
 verbatim: [consul_kv]
 types:
@@ -50,4 +50,4 @@ connect:
   ports: [https, dns]
   users: consul_tokens
   settings: {datacenter: consul_datacenter}
-verbs: [main, verify, backup, restore, rotate, upgrade, remove]
+operations: [main, verify, backup, restore, rotate, upgrade, remove]

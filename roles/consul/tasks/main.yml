@@ -54,6 +54,6 @@
 - name: Take the initial backup
   holdfast.platform.restic:
     settings: "{{ __consul_backup }}/settings.json"
-    state: begun
-    give_up: "{{ site_give_up | default([]) }}"
+    operation: initial_backup
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   when: "'start ' ~ __consul_backup_timer in __consul_run.steps"

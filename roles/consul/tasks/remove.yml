@@ -2,8 +2,8 @@
 - name: Continue with the reachable servers only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: consul_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: consul_remove_member}
 
 # A leader transfers leadership first.
 - name: Stop Consul on the removed server
@@ -40,7 +40,7 @@
 
 - name: Record the result of the removal
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ consul_remove_member }}"
       leader: "{{ __consul_removal.leader }}"
       members: "{{ __consul_removal.servers | join(', ') }}"

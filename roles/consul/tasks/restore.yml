@@ -4,8 +4,8 @@
 - name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __consul_backup }}/settings.json"
-    state: chosen
-    copy: "{{ consul_restore_time }}"
+    operation: select
+    backup: "{{ consul_restore_time }}"
   run_once: true
   any_errors_fatal: true
   register: __consul_selected_backup
@@ -39,7 +39,7 @@
     # Needed after a total data loss. A server that belongs to a cluster is left unchanged.
     - name: Bootstrap the cluster if all servers are empty
       holdfast.platform.consul_member:
-        state: formed
+        state: bootstrapped
         name: "{{ inventory_hostname }}"
 
     - name: Record the start of the outage
@@ -60,7 +60,7 @@
 
 - name: Record the result of the restore
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       copy: "{{ __consul_selected_backup.chosen.id[:8] }}"
       repository: "{{ __consul_selected_backup.chosen.repository }}"
       rpo_seconds: "{{ (__consul_outage | float - __consul_selected_backup.chosen.time) | round(1) }}"
@@ -79,5 +79,5 @@
 
 - name: Show the result of the restore
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

@@ -51,12 +51,12 @@
 
 - name: Record the result of the upgrade
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       members: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_restarted') | selectattr('changed') | length }}"
       version: "{{ __consul_version }}"
   run_once: true
 
 - name: Show the result of the upgrade
   ansible.builtin.debug:
-    msg: "Consul {{ __consul_version }}: {{ recorded_figures.members }} servers restarted"
+    msg: "Consul {{ __consul_version }}: {{ recorded_metrics.members }} servers restarted"
   run_once: true

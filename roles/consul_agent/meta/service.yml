@@ -18,7 +18,7 @@ certificates:
   consul_agent: {owner: consul, group: consul, usage: [server, client]}
 inputs:
   consul_agent_services: {port: int, tags: list, checks: list}
-programs: [consul]
+binaries: [consul]
 units: [consul.service]
-verbs: [main, verify, rotate, upgrade, remove]
+operations: [main, verify, rotate, upgrade, remove]
 hosts: {remove: "consul:consul_agent"}

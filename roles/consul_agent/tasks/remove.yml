@@ -3,8 +3,8 @@
 - name: Continue with the reachable hosts only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: consul_agent_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: consul_agent_remove_member}
 
 - name: Require a reachable server
   ansible.builtin.assert:
@@ -39,6 +39,6 @@
 
 - name: Record the removal
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ consul_agent_remove_member }}"
   run_once: true

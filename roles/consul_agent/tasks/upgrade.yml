@@ -32,7 +32,7 @@
 
 - name: Record the result of the upgrade
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       hosts: "{{ ansible_play_hosts | map('extract', hostvars, '__consul_agent_restarted') | selectattr('changed') | length }}"
       version: "{{ __consul_agent_version }}"
   run_once: true

@@ -3,4 +3,4 @@
   holdfast.platform.host_health:
     units: [consul.service]
     urls:
-      - {url: "{{ __consul_agent_ready.url }}", says: the agent cannot reach the Consul servers}
+      - {url: "{{ __consul_agent_ready.url }}", failure_message: the agent cannot reach the Consul servers}

@@ -6,4 +6,4 @@ everywhere: true
 after: [consul]
 connects: {consul: [dns, dns_tcp]}
 units: [holdfast-consul-names.service]
-verbs: [main, verify]
+operations: [main, verify]

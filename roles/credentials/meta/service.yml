@@ -4,5 +4,5 @@ kind: stateless
 everywhere: true
 after: [elasticsearch]    # creates the users that own the API keys
 units: []
-verbs: [main, verify, rotate]
+operations: [main, verify, rotate]
 last: [rotate]    # services must accept a new value before their clients use it

@@ -3,27 +3,27 @@ groups:
   - name: elasticsearch
     rules:
       # Cluster health is scraped from every member. A partitioned member reports its own view.
-      - alert: IndexLost
+      - alert: ElasticsearchClusterRed
         expr: max by (cluster) (elasticsearch_cluster_health_status{color="red"}) == 1
         for: 2m
         labels: {severity: critical, service: elasticsearch}
         annotations:
           summary: The Elasticsearch cluster is red, so some shards cannot be read or written
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#indexlost
-      - alert: CopiesMissing
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchclusterred
+      - alert: ElasticsearchClusterYellow
         expr: max by (cluster) (elasticsearch_cluster_health_status{color="yellow"}) == 1
         for: 1h
         labels: {severity: warning, service: elasticsearch}
         annotations:
           summary: The Elasticsearch cluster has been yellow, with missing replica shards, for an hour
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copiesmissing
-      - alert: HeapFull
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchclusteryellow
+      - alert: ElasticsearchHeapUsageHigh
         expr: elasticsearch_jvm_memory_used_bytes{area="heap"} / elasticsearch_jvm_memory_max_bytes{area="heap"} > 0.9
         for: 15m
         labels: {severity: warning, service: elasticsearch}
         annotations:
           summary: Elasticsearch heap usage on {{ $labels.host }} has been above 90% for 15 minutes
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#heapfull
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchheapusagehigh
 
       # When its health request fails, the exporter omits these metrics and still responds with status 200.
       - alert: ElasticsearchMasterless

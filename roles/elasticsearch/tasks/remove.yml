@@ -2,8 +2,8 @@
 - name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: elasticsearch_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: elasticsearch_remove_member}
 
 - name: Remove the member from the cluster
   module_defaults:
@@ -33,7 +33,7 @@
 
 - name: Record the removal in the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ elasticsearch_remove_member }}"
       members: "{{ __elasticsearch_removal.members | join(', ') }}"
   run_once: true

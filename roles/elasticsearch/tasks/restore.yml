@@ -21,12 +21,12 @@
         quiet: true
 
     - name: Read the snapshots
-      holdfast.platform.elasticsearch_copies:
-        state: listed
+      holdfast.platform.elasticsearch_snapshot:
+        operation: list
         repositories: "{{ __elasticsearch_repositories | list }}"
         indices: "{{ elasticsearch_restore_indices }}"
       module_defaults:
-        holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_access }}"
+        holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_access }}"
       register: __elasticsearch_listed
 
     - name: Show the snapshots
@@ -34,16 +34,16 @@
         msg: "{{ __elasticsearch_listed.snapshots | join('\n') or 'no snapshot matches' }}"
 
 - name: Restore the snapshot
-  holdfast.platform.elasticsearch_copies:
-    state: restored
+  holdfast.platform.elasticsearch_snapshot:
+    operation: restore
     repositories: "{{ __elasticsearch_repositories | list }}"
-    copy: "{{ elasticsearch_restore_time }}"
+    snapshot: "{{ elasticsearch_restore_time }}"
     cluster: "{{ elasticsearch_restore_cluster }}"
     indices: "{{ elasticsearch_restore_indices }}"
     prefix: "{{ elasticsearch_restore_prefix }}"
     global_state: "{{ elasticsearch_restore_global_state }}"
   module_defaults:
-    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_access }}"
+    holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_access }}"
   run_once: true
   any_errors_fatal: true
   register: __elasticsearch_restored
@@ -57,16 +57,16 @@
 
 # After a partial restore the cluster gets no snapshot yet: the next restore would have two clusters to choose from.
 - name: Take a snapshot of the recovered cluster
-  holdfast.platform.elasticsearch_copies:
-    state: made
+  holdfast.platform.elasticsearch_snapshot:
+    operation: backup
   module_defaults:
-    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_snapshot_args }}"
+    holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_snapshot_args }}"
   when: __elasticsearch_backups and __elasticsearch_restored.recovered and not ansible_check_mode
   run_once: true
 
 - name: Record the restore in the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       copy: "{{ __elasticsearch_restored.chosen.id }}"
       repository: "{{ __elasticsearch_restored.chosen.repository }}"
       cluster: "{{ __elasticsearch_restored.cluster }}"
@@ -80,5 +80,5 @@
 
 - name: Show the restore summary
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

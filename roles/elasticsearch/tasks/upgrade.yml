@@ -74,7 +74,7 @@
         - name: Check cluster health and index compatibility
           holdfast.platform.elasticsearch_health:
             becomes: "{{ __elasticsearch_newer | first | split(' ') | last }}"
-            patience: 300        # a restarted member may still be recovering shards
+            timeout: 300        # a restarted member may still be recovering shards
           module_defaults:
             holdfast.platform.elasticsearch_health: "{{ __elasticsearch_access }}"
           run_once: true

@@ -9,9 +9,9 @@
       run_once: true
   always:
     - name: Check the snapshots
-      holdfast.platform.elasticsearch_copies:
-        state: verified
+      holdfast.platform.elasticsearch_snapshot:
+        operation: verify
       module_defaults:
-        holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_snapshot_args }}"
+        holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_snapshot_args }}"
       when: __elasticsearch_backups
       run_once: true

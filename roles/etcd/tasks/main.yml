@@ -59,6 +59,6 @@
     - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __etcd_backup }}/settings.json"
-        state: begun
-        give_up: "{{ site_give_up | default([]) }}"
+        operation: initial_backup
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       when: "'start ' ~ __etcd_backup_timer in __etcd_run.steps"

@@ -2,8 +2,8 @@
 - name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: etcd_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: etcd_remove_member}
 
 - name: Remove the member from the cluster
   holdfast.platform.etcd_member:
@@ -44,7 +44,7 @@
 
 - name: Record the result of the removal
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ etcd_remove_member }}"
       leader: "{{ __etcd_removal.leader }}"
       members: "{{ __etcd_removal.members | join(', ') }}"

@@ -16,8 +16,8 @@
 - name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __etcd_backup }}/settings.json"
-    state: chosen
-    copy: "{{ etcd_restore_time }}"
+    operation: select
+    backup: "{{ etcd_restore_time }}"
   run_once: true
   any_errors_fatal: true
   register: __etcd_selected_backup
@@ -76,7 +76,7 @@
 
 - name: Record the restore statistics
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       copy: "{{ __etcd_selected_backup.chosen.id[:8] }}"
       repository: "{{ __etcd_selected_backup.chosen.repository }}"
       rpo_seconds: "{{ (__etcd_outage | float - __etcd_selected_backup.chosen.time) | round(1) }}"
@@ -89,5 +89,5 @@
 
 - name: Show the restore statistics
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

@@ -14,6 +14,6 @@
     - name: Check the backups
       holdfast.platform.restic:
         settings: "{{ __etcd_backup }}/settings.json"
-        state: verified
+        operation: verify
       when: __etcd_backups
       run_once: true

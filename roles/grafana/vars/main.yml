@@ -9,6 +9,7 @@ __grafana_files: >-
   {{ __grafana_static_files | combine(grafana_dashboards | holdfast.platform.grafana_dashboards('/etc/holdfast/grafana/dashboards'), __grafana_imported) }}
 __grafana_imported: >-
   {{ query('holdfast.platform.documents', grafana_dashboard_files | holdfast.platform.listed, variable='grafana_dashboard_files')
+  | holdfast.platform.deprecated_alerts
   | holdfast.platform.grafana_dashboard_files('/etc/holdfast/grafana/imported', 'prometheus-' ~ grafana_prometheus[0].name | default('')) }}
 __grafana_static_files:
   /etc/systemd/system/grafana-server.service.d/*: {effect: none}      # takes effect at the next start

@@ -14,7 +14,7 @@ certificates:
 connects: {elasticsearch: http}
 reads: [logs/reader]
 probe: {port: web, path: /}
-programs: [jaeger]
+binaries: [jaeger]
 logs: {units: [holdfast-jaeger.service]}
 units: [holdfast-jaeger.service]
-verbs: [main, verify]
+operations: [main, verify]

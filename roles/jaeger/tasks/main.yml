@@ -27,7 +27,7 @@
 
 - name: Probe Jaeger
   holdfast.platform.host_health:
-    urls: ["{{ __jaeger_ready | combine({'says': 'Jaeger is not ready'}) }}"]
+    urls: ["{{ __jaeger_ready | combine({'failure_message': 'Jaeger is not ready'}) }}"]
   failed_when: false
   register: __jaeger_probe
 

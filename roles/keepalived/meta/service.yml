@@ -11,4 +11,4 @@ flows:
 inputs:
   keepalived_instances: {address: str, router_id: int, interface: str, check: str, port: int, path: str, ca: str}
 units: [keepalived.service]
-verbs: [main, verify]
+operations: [main, verify]

@@ -8,12 +8,12 @@ __keepalived_instances: >-
 __keepalived_probes: >-
   {%- set probes = {'urls': [], 'checks': []} -%}
   {%- for one in __keepalived_instances -%}
-  {%- set says = 'the service does not respond at the virtual IP ' ~ one.ip -%}
+  {%- set message = 'the service does not respond at the virtual IP ' ~ one.ip -%}
   {%- if one.check == 'tcp' -%}
-  {%- set _ = probes.checks.append({'says': says, 'expect': '^open$',
+  {%- set _ = probes.checks.append({'failure_message': message, 'expect': '^open$',
   'argv': ['timeout', '5', 'bash', '-c', ': </dev/tcp/' ~ one.ip ~ '/' ~ one.port ~ ' && echo open']}) -%}
   {%- else -%}
-  {%- set _ = probes.urls.append({'says': says, 'url': one.check ~ '://' ~ one.ip ~ ':' ~ one.port ~ one.path}
+  {%- set _ = probes.urls.append({'failure_message': message, 'url': one.check ~ '://' ~ one.ip ~ ':' ~ one.port ~ one.path}
   | combine({'ca': one.ca} if one.check == 'https' else {})) -%}
   {%- endif -%}
   {%- endfor -%}

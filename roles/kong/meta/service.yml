@@ -26,4 +26,4 @@ logs:
   files: [/usr/local/kong/logs/access.log, /usr/local/kong/logs/error.log]
 units: [kong.service, holdfast-kong-control.service]
 connect: {ports: [https]}
-verbs: [main, verify, upgrade]
+operations: [main, verify, upgrade]

@@ -30,9 +30,9 @@
     - name: Report the upgrade results
       ansible.builtin.import_role:
         name: holdfast.platform._common
-        tasks_from: told.yml
+        tasks_from: upgrade_summary.yml
       vars:
-        told_results: "{{ ansible_play_hosts | map('extract', hostvars, '__kong_upgraded') }}"
+        upgrade_summary_results: "{{ ansible_play_hosts | map('extract', hostvars, '__kong_upgraded') }}"
 
 # The package changes the owner of its directories.
 - name: Reapply the configuration

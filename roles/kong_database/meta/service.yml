@@ -13,4 +13,4 @@ uses:
 connects: {postgresql: leader}
 logs: {units: [holdfast-kong-database.service]}
 units: [holdfast-kong-database.service]
-verbs: [main, verify, rotate]
+operations: [main, verify, rotate]

@@ -29,7 +29,7 @@ metrics: {port: api, login: {secret: metrics}, ca: ca}
 probe: {port: api, path: /readyz}
 backup: {method: restic, every: 1h}
 logs: {audit: [/var/log/kubernetes/audit/*.log]}
-programs: [etcd]
+binaries: [etcd]
 data: [/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key, /var/lib/etcd/member]
 types:
   kubernetes_node_monitor_seconds: {type: duration, unit: s}
@@ -42,5 +42,5 @@ types:
   kubernetes_remove_timeout: {type: duration, unit: s}
   kubernetes_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 units: []
-verbs: [main, verify, backup, restore, rotate, upgrade, remove, drill]
+operations: [main, verify, backup, restore, rotate, upgrade, remove, drill]
 hosts: {upgrade: "kubernetes:kubernetes_worker", remove: "kubernetes:kubernetes_worker"}

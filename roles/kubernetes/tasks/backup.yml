@@ -3,7 +3,7 @@
 - name: Back up the cluster
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: copied.yml
+    tasks_from: backup_metrics.yml
   vars:
-    copied_service: kubernetes
-    copied_figures: [revision, keys]
+    backup_metrics_service: kubernetes
+    backup_metrics_keys: [revision, keys]

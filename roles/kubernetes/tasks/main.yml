@@ -30,6 +30,6 @@
     - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __kubernetes_settings }}"
-        state: begun
-        give_up: "{{ site_give_up | default([]) }}"
+        operation: initial_backup
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       when: __kubernetes_backups and (__kubernetes_member.standing != 'member' or 'start ' ~ __kubernetes_backup_timer in __kubernetes_member.steps)

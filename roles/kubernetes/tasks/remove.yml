@@ -2,8 +2,8 @@
 - name: Continue with the reachable hosts only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: kubernetes_remove_node}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: kubernetes_remove_node}
 
 - name: Require a valid node name and another reachable control plane node
   ansible.builtin.assert:
@@ -69,7 +69,7 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       node: "{{ kubernetes_remove_node }}"
       control_plane: "{{ __kubernetes_leaving | length > 0 }}"
   run_once: true

@@ -9,5 +9,5 @@
 
 - name: Report the restore results
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

@@ -3,7 +3,7 @@
 # interrupted upgrade.
 - name: Check the versions
   holdfast.platform.kubernetes_upgrade:
-    state: judged
+    state: checked
     version: "v{{ __kubernetes_version }}"
     servers: "{{ kubernetes_members | holdfast.platform.endpoints(kubernetes_api_port) }}"
   any_errors_fatal: true
@@ -63,7 +63,7 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       version: "v{{ __kubernetes_version }}"
       control_planes: "{{ __kubernetes_pending.control_planes | length }}"
       nodes: "{{ (__kubernetes_plane_batches + __kubernetes_workers) | flatten | length }}"
@@ -71,5 +71,5 @@
 
 - name: Report the upgrade results
   ansible.builtin.debug:
-    msg: "{{ ansible_check_mode | ternary('would upgrade', 'upgraded') }}: {{ recorded_figures }}"
+    msg: "{{ ansible_check_mode | ternary('would upgrade', 'upgraded') }}: {{ recorded_metrics }}"
   run_once: true

@@ -19,6 +19,6 @@
         - name: Check the backups
           holdfast.platform.restic:
             settings: "{{ __kubernetes_settings }}"
-            state: verified
+            operation: verify
           when: __kubernetes_backups
           run_once: true

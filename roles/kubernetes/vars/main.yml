@@ -121,7 +121,7 @@ __kubernetes_ca_secrets: [kubernetes/ca, kubernetes/etcd_ca, kubernetes/front_pr
 
 # Membership state of each control plane node in this run, by name.
 __kubernetes_member_states: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kubernetes_member', 'standing']))) }}"
-__kubernetes_bootstrapper: "{{ __kubernetes_member_states | holdfast.platform.founder }}"
+__kubernetes_bootstrapper: "{{ __kubernetes_member_states | holdfast.platform.bootstrap_host }}"
 
 # Upgrade: control plane nodes in this run, and batches of nodes to upgrade (one control plane node, or several workers in one zone).
 __kubernetes_active_planes: "{{ kubernetes_members | map(attribute='name') | intersect(ansible_play_hosts) }}"
@@ -140,13 +140,13 @@ __kubernetes_delegates: "{{ __kubernetes_active_planes | difference([kubernetes_
 __kubernetes_checks:
   - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, --server, "{{ __kubernetes_local_server }}", get, --raw, /readyz]
     expect: ^ok$
-    says: the API server on this control plane node is not ready
+    failure_message: the API server on this control plane node is not ready
   - argv: [kubectl, --kubeconfig, /etc/kubernetes/admin.conf, get, node, "{{ inventory_hostname }}", --output, "jsonpath={.metadata.name}"]
     expect: "^{{ inventory_hostname }}$"
-    says: this node is not registered in the cluster
+    failure_message: this node is not registered in the cluster
   - argv: [kubeadm, certs, check-expiration]
     expect: ^admin\.conf
-    says: the control plane certificates cannot be read
+    failure_message: the control plane certificates cannot be read
 
 # Names and addresses that a kubelet may request a certificate for, by node.
 __kubernetes_identities: >-

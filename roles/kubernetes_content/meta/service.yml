@@ -9,5 +9,5 @@ types:
   kubernetes_content_nodes_timeout: {type: duration, unit: s}
   kubernetes_content_timeout: {type: duration, unit: s}
 units: []
-verbs: [main, verify]
+operations: [main, verify]
 follows: [kubernetes]    # kube-proxy must match the cluster version

@@ -15,7 +15,7 @@
         name: "{{ __kubernetes_content_set }}"
         objects: "{{ __kubernetes_content_objects }}"
         wait: "{{ kubernetes_content_timeout }}"
-        give_up: "{{ site_give_up | default([]) }}"
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       register: __kubernetes_content_applied
   always:
     # The rules outlive the pod, so that a restart lets no traffic through. The shell waits for the process to exit, or it could rewrite them.

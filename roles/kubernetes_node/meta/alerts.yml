@@ -11,12 +11,12 @@ groups:
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nodenotready
 
       # A container that fails immediately backs off to one restart every 5 minutes.
-      - alert: PodCrashes
+      - alert: PodCrashLooping
         expr: increase(holdfast_kubernetes_restarts_total[30m]) > 3
         labels: {severity: warning, service: kubernetes_node}
         annotations:
           summary: "Container {{ $labels.container }} of pod {{ $labels.pod }} in namespace {{ $labels.namespace }} is in a crash loop"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashes
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashlooping
 
   - name: holdfast/kubernetes_node/slow
     interval: 1m

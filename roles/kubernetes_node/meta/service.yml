@@ -12,12 +12,12 @@ flows:
   - {from: [kubernetes_node, pods], to: kubelet}
   - {from: kubernetes_node, to: vxlan}
 metrics: {port: kubelet, login: {secret: kubernetes/metrics}, ca: kubernetes/ca}
-programs: [containerd, cni-plugins, kubernetes]
+binaries: [containerd, cni-plugins, kubernetes]
 data: [/etc/kubernetes/kubelet.conf]
 logs: {units: [containerd.service, kubelet.service, kubernetes-balancer.service], containers: [/var/log/pods/*/*/*.log]}
 types:
   kubernetes_node_memory: {type: size, unit: MiB}
   kubernetes_node_drain_timeout: {type: duration, unit: s}
 units: [kubelet.service, containerd.service, kubernetes-balancer.service]
-verbs: [main, verify, upgrade, maintenance]
+operations: [main, verify, upgrade, maintenance]
 hosts: {upgrade: ""}     # runs as a step of the cluster upgrade

@@ -5,4 +5,4 @@
     checks:
       - argv: [kubectl, --kubeconfig, /etc/kubernetes/kubelet.conf, get, node, "{{ inventory_hostname }}", --output, "jsonpath={.metadata.name}"]
         expect: "^{{ inventory_hostname }}$"
-        says: this node is not registered in the cluster
+        failure_message: this node is not registered in the cluster

@@ -15,4 +15,4 @@ types:
   logs_max_size: {type: size, unit: B, min: 1GiB, allow: [unlimited]}
   logs_replicas: {type: count}
 units: []
-verbs: [main, verify, rotate]
+operations: [main, verify, rotate]

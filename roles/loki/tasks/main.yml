@@ -28,7 +28,7 @@
 
 - name: Probe Loki
   holdfast.platform.host_health:
-    urls: ["{{ __loki_ready | combine({'says': 'Loki is not ready'}) }}"]
+    urls: ["{{ __loki_ready | combine({'failure_message': 'Loki is not ready'}) }}"]
   failed_when: false
   register: __loki_probe
 

@@ -2,8 +2,8 @@
 - name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: loki_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: loki_remove_member}
 
 - name: Remove the member from the ring
   holdfast.platform.loki_member:
@@ -24,7 +24,7 @@
 
 - name: Record the removal
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ loki_remove_member }}"
       members: "{{ __loki_removed.members | join(', ') }}"
   run_once: true

@@ -2,7 +2,7 @@
 - name: Check the health of the Loki member
   holdfast.platform.host_health:
     units: ["{{ __loki_unit }}"]
-    urls: ["{{ __loki_ready | combine({'says': 'Loki is not ready'}) }}"]
+    urls: ["{{ __loki_ready | combine({'failure_message': 'Loki is not ready'}) }}"]
 
 - name: Check that logs arrive from all hosts
   holdfast.platform.logs:

@@ -26,5 +26,5 @@ types:
 logs: {files: [/var/log/nginx/access.log, /var/log/nginx/error.log]}
 units: [nginx.service]
 connect: {ports: [https, http]}
-verbs: [main, verify]
+operations: [main, verify]
 title: nginx

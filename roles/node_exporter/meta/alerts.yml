@@ -30,29 +30,29 @@ groups:
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfull
 
       # Compared with the clock of Prometheus, which scrapes every 15 seconds.
-      - alert: ClockWrong
+      - alert: ClockSkew
         expr: abs(node_time_seconds - timestamp(node_time_seconds)) > 2
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The clock on {{ $labels.host }} is off by {{ $value | humanizeDuration }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#clockwrong
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#clockskew
 
       # Drift is checked hourly, and a deployment in progress also changes files.
-      - alert: FilesChanged
+      - alert: ConfigurationDrift
         expr: sum by (host, zone, bundle) (holdfast_drifted_files) > 0
         for: 90m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} files of bundle {{ $labels.bundle }} on {{ $labels.host }} were changed manually"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#fileschanged
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configurationdrift
 
-      - alert: CertificateEnds
-        expr: holdfast_certificate_end_seconds - time() < 7 * 24 * 3600
+      - alert: CertificateExpiringSoon
+        expr: holdfast_certificate_expiry_timestamp_seconds - time() < 7 * 24 * 3600
         labels: {severity: critical}
         annotations:
           summary: "Certificate {{ $labels.certificate }} of {{ $labels.service }} on {{ $labels.host }} expires in {{ $value | humanizeDuration }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateends
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateexpiringsoon
 
       # A file system that was never writable is intentionally read-only, unless services depend on it.
       - alert: FilesystemReadOnly
@@ -89,7 +89,7 @@ groups:
     interval: 1m
     rules:
       # Only for disks that are low on space, which excludes disks that are cleaned up regularly.
-      - alert: DiskFills
+      - alert: DiskFillingUp
         expr: >-
           max by (host, zone, mountpoint) (
             predict_linear(node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|iso9660|fuse.*"}[6h], 24 * 3600) < 0
@@ -100,7 +100,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.mountpoint }} on {{ $labels.host }} is predicted to be full within a day"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfills
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfillingup
 
       # Mount points that have been writable. A series expires an hour after the unmount.
       - record: mount:node_filesystem_writable:seen
@@ -147,7 +147,7 @@ groups:
             and on (host) node_vmstat_oom_kill
             and on (host) node_time_seconds
             and on (host) node_systemd_units
-            and on (host) holdfast_certificate_end_seconds
+            and on (host) holdfast_certificate_expiry_timestamp_seconds
             and on (host) node_textfile_scrape_error == 0
           )
         for: 10m

@@ -11,4 +11,4 @@ certificates:
 metrics: {port: metrics}
 logs: {units: [prometheus-node-exporter.service]}
 units: [prometheus-node-exporter.service]
-verbs: [main, verify]
+operations: [main, verify]

@@ -3,7 +3,7 @@ groups:
   - name: postgresql
     rules:
       # Two backups in a row are missing. Earlier releases report no interval.
-      - alert: CopyOld
+      - alert: BackupTooOld
         expr: >-
           time() - max by (service, store) (holdfast_backup_finished_timestamp_seconds)
           and time() - max by (service, store) (holdfast_backup_finished_timestamp_seconds
@@ -11,7 +11,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.store }} has had no new backup of {{ $labels.service }} for {{ $value | humanizeDuration }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
       # The exporters keep responding when their server is down.
       - alert: MemberDown
@@ -32,15 +32,15 @@ groups:
           summary: "PostgreSQL on {{ $labels.host }} is using {{ $value | humanizePercentage }} of max_connections"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlconnections
 
-      - alert: PoolWaits
+      - alert: PgbouncerClientsWaiting
         expr: max by (host, zone, database) (pgbouncer_pools_client_maxwait_seconds) > 5
         for: 2m
         labels: {severity: warning, service: postgresql}
         annotations:
           summary: "Clients of database {{ $labels.database }} have been waiting {{ $value | humanizeDuration }} for a connection on {{ $labels.host }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#poolwaits
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#pgbouncerclientswaiting
 
-      - alert: ReplicaBehind
+      - alert: PostgresqlReplicationLagHigh
         expr: >-
           max by (scope) (patroni_xlog_location) - on (scope) group_right ()
           (patroni_xlog_replayed_location and on (host) patroni_replica == 1) > 64 * 1024 * 1024
@@ -48,15 +48,15 @@ groups:
         labels: {severity: critical, service: postgresql}
         annotations:
           summary: "The standby {{ $labels.host }} is {{ $value | humanize1024 }}B behind the leader"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#replicabehind
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlreplicationlaghigh
 
-      - alert: SlotGrows
+      - alert: PostgresqlSlotRetainingWal
         expr: max by (host, zone, slot_name) (pg_replication_slots_pg_wal_lsn_diff) > 2 * 1024 * 1024 * 1024
         for: 5m
         labels: {severity: warning, service: postgresql}
         annotations:
           summary: "{{ $labels.host }} retains {{ $value | humanize1024 }}B of WAL for replication slot {{ $labels.slot_name }}, which is not consuming it"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#slotgrows
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlslotretainingwal
 
       # Only for clusters that recently had one: some use asynchronous replication on purpose.
       - alert: NoSynchronousStandby

@@ -1,12 +1,12 @@
 ---
 - name: Take a full backup to every backup store
   holdfast.platform.postgresql_backup:
-    give_up: "{{ site_give_up | default([]) }}"
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   register: __postgresql_backup
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: "{{ __postgresql_backups | map(attribute='figures') | first | default({}) }}"  # noqa: var-naming[no-role-prefix]
+    recorded_metrics: "{{ __postgresql_backups | map(attribute='figures') | first | default({}) }}"  # noqa: var-naming[no-role-prefix]
   vars:
     __postgresql_backups: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__postgresql_backup') | selectattr('figures', 'defined') }}

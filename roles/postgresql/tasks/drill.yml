@@ -35,7 +35,7 @@
     - name: Record the results for the audit log
       ansible.builtin.set_fact:
         # noqa: var-naming[no-role-prefix]
-        recorded_figures: >-
+        recorded_metrics: >-
           {{ __postgresql_drill_restored.figures | combine(__postgresql_drill_verified.figures)
           | combine({'provision_seconds': (__postgresql_drill_restored.begin - postgresql_drill_begun | float) | round(1)
           if postgresql_drill_begun | float else 0.0}) }}
@@ -43,11 +43,11 @@
     - name: Show the drill results
       ansible.builtin.debug:
         msg: >-
-          provision {{ recorded_figures.provision_seconds }} s |
-          restore {{ (recorded_figures.fetch_seconds + recorded_figures.recover_seconds) | round(1) }} s |
-          verify {{ recorded_figures.verify_seconds }} s | {{ recorded_figures.bytes }} bytes of backup {{ recorded_figures.backup }} from repository
-          {{ recorded_figures.repository }} | latest commit {{ recorded_figures.reached_time }}, {{ recorded_figures.rpo }} s old |
-          {{ recorded_figures.rows }} rows, {{ recorded_figures.tables }} tables and {{ recorded_figures.indexes }} indexes are intact
+          provision {{ recorded_metrics.provision_seconds }} s |
+          restore {{ (recorded_metrics.fetch_seconds + recorded_metrics.recover_seconds) | round(1) }} s |
+          verify {{ recorded_metrics.verify_seconds }} s | {{ recorded_metrics.bytes }} bytes of backup {{ recorded_metrics.backup }} from repository
+          {{ recorded_metrics.repository }} | latest commit {{ recorded_metrics.reached_time }}, {{ recorded_metrics.rpo }} s old |
+          {{ recorded_metrics.rows }} rows, {{ recorded_metrics.tables }} tables and {{ recorded_metrics.indexes }} indexes are intact
       when: not ansible_check_mode
   always:
     - name: Remove the restored instance and its configuration

@@ -4,10 +4,10 @@
 
 # If no member has data, Patroni bootstraps a new cluster. Prevent that while backups of a previous cluster could still be restored.
 - name: Refuse to bootstrap if backups of a previous cluster exist
-  holdfast.platform.postgresql_founding:
+  holdfast.platform.postgresql_bootstrap_check:
     stanza: "{{ postgresql_cluster_name }}"
     prefix: "{{ postgresql_etcd_prefix }}{{ postgresql_cluster_name }}/"
-    give_up: "{{ site_give_up | default([]) }}"
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
     guard: "{{ __postgresql_guard }}"
   when: __postgresql_new and postgresql_backup_stores | length > 0
 
@@ -26,8 +26,8 @@
 - name: Check for an existing server to adopt
   holdfast.platform.postgresql_adopt:
     adopt: "{{ site_adopt | default([]) }}"
-    give_up: "{{ site_give_up | default([]) }}"
-    founding: "{{ __postgresql_new }}"
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
+    bootstrap: "{{ __postgresql_new }}"
     members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map(attribute='__postgresql_available.stdout_lines', default=[]))) }}"
     version: "{{ postgresql_version }}"
     stanza: "{{ postgresql_cluster_name }}"

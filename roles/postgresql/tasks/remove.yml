@@ -2,8 +2,8 @@
 - name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: postgresql_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: postgresql_remove_member}
 
 - name: Stop the member once the cluster can tolerate its loss
   holdfast.platform.member:
@@ -23,7 +23,7 @@
     user: "{{ postgresql_pgbouncer_user }}"
     password: "{{ postgresql_pgbouncer_password }}"
     # The lease must expire, and Patroni makes only one change per HA loop cycle.
-    patience: "{{ postgresql_ttl + 6 * postgresql_loop_wait }}"
+    timeout: "{{ postgresql_ttl + 6 * postgresql_loop_wait }}"
   vars:
     __postgresql_remaining: "{{ postgresql_members | rejectattr('name', 'equalto', postgresql_remove_member) }}"
   when: not ansible_check_mode      # the member is still running
@@ -38,7 +38,7 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ postgresql_remove_member }}"
       leader: "{{ __postgresql_remaining_health.leader }}"
   when: not ansible_check_mode

@@ -23,7 +23,7 @@
   block:
     - name: Inspect the state of each member
       holdfast.platform.postgresql_restore:
-        step: look
+        step: inspect
       register: __postgresql_restore_look
 
     - name: Run the restore

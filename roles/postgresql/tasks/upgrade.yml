@@ -9,7 +9,7 @@
     user: "{{ postgresql_pgbouncer_user }}"
     password: "{{ postgresql_pgbouncer_password }}"
     # A member that a previous upgrade restarted may still be starting.
-    patience: 60
+    timeout: 60
   run_once: true
 
 - name: Look up the backups available for rollback

@@ -19,34 +19,34 @@ groups:
           summary: "{{ $labels.job }} on {{ $labels.host }} has not responded for 2 minutes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
 
-      - alert: KeepsRestarting
+      - alert: ProcessCrashLooping
         expr: changes(process_start_time_seconds[30m]) > 3 and changes(process_start_time_seconds[10m]) > 0
         labels: {severity: warning, service: '{{ reReplaceAll "/.*" "" $labels.job }}'}
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.host }} has restarted {{ $value }} times in 30 minutes"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#keepsrestarting
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#processcrashlooping
 
       # These metrics come from the controller and are the same on all servers.
       - alert: RotationStuck
-        expr: time() - max by (secret) (holdfast_rotation_begun_seconds) > 2 * 3600
+        expr: time() - max by (secret) (holdfast_rotation_started_timestamp_seconds) > 2 * 3600
         labels: {severity: warning, service: '{{ reReplaceAll "/.*" "" $labels.secret }}'}
         annotations:
           summary: "The rotation of {{ $labels.secret }} started {{ $value | humanizeDuration }} ago and has not finished"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rotationstuck
 
-      - alert: SecretOld
+      - alert: SecretRotationOverdue
         expr: time() - max by (secret) (holdfast_secret_due_seconds) > 7 * 24 * 3600
         labels: {severity: warning, service: '{{ reReplaceAll "/.*" "" $labels.secret }}'}
         annotations:
           summary: "The rotation of {{ $labels.secret }} is overdue by {{ $value | humanizeDuration }}"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#secretold
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#secretrotationoverdue
 
-      - alert: CopyUnproven
-        expr: time() - max by (service) (holdfast_copy_proven_seconds) > 35 * 24 * 3600
+      - alert: BackupRestoreUntested
+        expr: time() - max by (service) (holdfast_restore_tested_timestamp_seconds) > 35 * 24 * 3600
         labels: {severity: warning}
         annotations:
           summary: "Backups of {{ $labels.service }} have had no restore test for {{ $value | humanizeDuration }}: they may not be restorable"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyunproven
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuprestoreuntested
 
       # Also fires when the members' hosts are down, which suppresses MemberDown.
       - alert: ServiceDown
@@ -59,7 +59,7 @@ groups:
 
       # The latest successful backup in each store, from any host. A failed attempt counts as no backup, so `for` tolerates one failure.
       # Not in the backup_store role: a site with only external repositories does not have that service. Earlier releases report no interval.
-      - alert: CopyOld
+      - alert: BackupTooOld
         expr: >-
           time() - max by (service, repository) (holdfast_backup_success
           * (holdfast_backup_time_seconds + (holdfast_backup_interval_seconds or holdfast_backup_time_seconds * 0 + 3600))) > 3600
@@ -67,7 +67,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.repository }} has had no new backup of {{ $labels.service }} for hours"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#copyold
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   - name: holdfast/prometheus/slow
     interval: 1m

@@ -27,4 +27,4 @@ connect:
   user: admin
   secret: web
   example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/api/v1/alerts"]
-verbs: [main, verify]
+operations: [main, verify]

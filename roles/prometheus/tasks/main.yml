@@ -51,4 +51,4 @@
 - name: Publish the controller's metrics to Prometheus
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: figures.yml
+    tasks_from: site_metrics.yml

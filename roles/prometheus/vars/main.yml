@@ -15,7 +15,7 @@ __prometheus_interval: "{{ prometheus_interval | holdfast.platform.typed('promet
 
 __prometheus_rule_files: >-
   {{ query('holdfast.platform.documents', prometheus_rule_files | holdfast.platform.listed, format='text', variable='prometheus_rule_files')
-  | holdfast.platform.prometheus_rule_files('/etc/holdfast/prometheus/rules') }}
+  | holdfast.platform.prometheus_rule_files('/etc/holdfast/prometheus/rules') | holdfast.platform.deprecated_alerts }}
 
 # Credentials for users and applications. The user name alternates with each password, so that both logins work during a rotation.
 __prometheus_user: "{{ lookup('holdfast.platform.user', 'prometheus/web', 'admin') }}"

@@ -23,22 +23,22 @@ groups:
       - record: queue:rabbitmq_messages_ready:max
         expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready)
 
-      - alert: QueuesGrow
+      - alert: QueueBacklogGrowing
         expr: >-
           min_over_time(queue:rabbitmq_messages_ready:max[30m]) > 10000 and deriv(queue:rabbitmq_messages_ready:max[30m]) > 0
           and queue:rabbitmq_messages_ready:max offset 30m
         labels: {severity: warning, service: rabbitmq}
         annotations:
           summary: "The queue {{ $labels.queue }} in {{ $labels.vhost }} has had more than 10,000 ready messages for 30 minutes and is still growing"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuesgrow
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuebackloggrowing
 
       # There are no consumers, or they are slower than the publishers.
-      - alert: MessagesOld
+      - alert: QueueNotConsumed
         expr: resets(queue:rabbitmq_messages_ready:max[1h]) == 0 and queue:rabbitmq_messages_ready:max offset 1h > 0
         labels: {severity: warning, service: rabbitmq}
         annotations:
           summary: "The queue {{ $labels.queue }} in {{ $labels.vhost }} has messages and has not shrunk for an hour"
-          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#messagesold
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuenotconsumed
 
   - name: holdfast/rabbitmq/slow
     interval: 1m

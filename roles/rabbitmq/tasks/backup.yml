@@ -3,7 +3,7 @@
 - name: Back up the RabbitMQ definitions
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: copied.yml
+    tasks_from: backup_metrics.yml
   vars:
-    copied_service: rabbitmq
-    copied_figures: [vhosts, users, queues]
+    backup_metrics_service: rabbitmq
+    backup_metrics_keys: [vhosts, users, queues]

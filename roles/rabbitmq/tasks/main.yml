@@ -51,7 +51,7 @@
     - name: Delete undeclared queues that would block the restart
       holdfast.platform.rabbitmq_state:
         only_degraded: true
-        give_up: "{{ site_give_up | default([]) }}"
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       when: __rabbitmq_restarting
       run_once: true
 
@@ -72,7 +72,7 @@
 
     - name: Reconcile queues, policies and users
       holdfast.platform.rabbitmq_state:
-        give_up: "{{ site_give_up | default([]) }}"
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       run_once: true
 
     # A member transfers its queue leaders when it stops, and does not get them back.
@@ -88,6 +88,6 @@
     - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __rabbitmq_backup }}/settings.json"
-        state: begun
-        give_up: "{{ site_give_up | default([]) }}"
+        operation: initial_backup
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       when: "'start ' ~ __rabbitmq_backup_timer in __rabbitmq_run.steps"

@@ -2,15 +2,15 @@
 - name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: rabbitmq_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: rabbitmq_remove_member}
 
 # RabbitMQ deletes the classic queues of a node that it forgets.
 - name: Refuse to lose queues that exist only on this member
   holdfast.platform.rabbitmq_member:
     state: removable
     name: "{{ rabbitmq_remove_member }}"
-    give_up: "{{ site_give_up | default([]) }}"
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   module_defaults:
     holdfast.platform.rabbitmq_member: "{{ __rabbitmq_access }}"
   run_once: true
@@ -51,7 +51,7 @@
 
 - name: Record the result of the removal
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ rabbitmq_remove_member }}"
       members: "{{ __rabbitmq_removal.members | join(', ') }}"
   run_once: true

@@ -3,8 +3,8 @@
 - name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __rabbitmq_backup }}/settings.json"
-    state: chosen
-    copy: "{{ rabbitmq_restore_time }}"
+    operation: select
+    backup: "{{ rabbitmq_restore_time }}"
   run_once: true
   any_errors_fatal: true
   register: __rabbitmq_selected
@@ -22,7 +22,7 @@
 - name: Restore the definitions from the backup
   holdfast.platform.rabbitmq_restore:
     settings: "{{ __rabbitmq_backup }}/settings.json"
-    copy: "{{ __rabbitmq_selected.chosen }}"
+    backup: "{{ __rabbitmq_selected.chosen }}"
   module_defaults:
     holdfast.platform.rabbitmq_restore: "{{ __rabbitmq_access }}"
   run_once: true
@@ -44,7 +44,7 @@
 
 - name: Record the restore statistics
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       copy: "{{ __rabbitmq_selected.chosen.id[:8] }}"
       repository: "{{ __rabbitmq_selected.chosen.repository }}"
       rpo_seconds: "{{ (__rabbitmq_start_time | float - __rabbitmq_selected.chosen.time) | round(1) }}"
@@ -57,5 +57,5 @@
 
 - name: Show the restore statistics
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

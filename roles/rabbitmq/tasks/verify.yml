@@ -11,6 +11,6 @@
     - name: Check the backups
       holdfast.platform.restic:
         settings: "{{ __rabbitmq_backup }}/settings.json"
-        state: verified
+        operation: verify
       when: __rabbitmq_backups
       run_once: true

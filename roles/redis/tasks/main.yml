@@ -53,6 +53,6 @@
     - name: Take the initial backup
       holdfast.platform.restic:
         settings: "{{ __redis_backup }}/settings.json"
-        state: begun
-        give_up: "{{ site_give_up | default([]) }}"
+        operation: initial_backup
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       when: "'start ' ~ __redis_backup_timer in __redis_run.steps"

@@ -2,8 +2,8 @@
 - name: Continue with the reachable members only
   ansible.builtin.import_role:
     name: holdfast.platform._common
-    tasks_from: leaving.yml
-  vars: {leaving_key: redis_remove_member}
+    tasks_from: prepare_removal.yml
+  vars: {removal_variable: redis_remove_member}
 
 # A primary switches over first.
 - name: Stop the member to be removed
@@ -53,7 +53,7 @@
 
 - name: Record the removal in the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ redis_remove_member }}"
       leader: "{{ __redis_removal.leader | default(__redis_removal.primaries | default({}) | join(', ')) }}"
       members: "{{ __redis_removal.members | join(', ') }}"

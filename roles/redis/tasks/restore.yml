@@ -16,8 +16,8 @@
 - name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __redis_backup }}/settings.json"
-    state: chosen
-    copy: "{{ redis_restore_time }}"
+    operation: select
+    backup: "{{ redis_restore_time }}"
   run_once: true
   any_errors_fatal: true
   register: __redis_selected
@@ -25,7 +25,7 @@
 # The primary in the Sentinels' files remains the primary after the restore. If no host has such a file, the first member is used.
 - name: Look up the primary that the Sentinels monitor
   holdfast.platform.redis_member:
-    anew: true
+    reinitialize: true
   module_defaults:
     holdfast.platform.redis_member: "{{ __redis_member_access }}"
   check_mode: true
@@ -44,7 +44,7 @@
   module_defaults:
     holdfast.platform.redis_restore:
       settings: "{{ __redis_backup }}/settings.json"
-      copy: "{{ __redis_selected.chosen }}"
+      backup: "{{ __redis_selected.chosen }}"
       data_dir: "{{ __redis_data }}"
       address: "{{ __redis_addresses[inventory_hostname] }}"
       primary: "{{ __redis_addresses[inventory_hostname if __redis_shards else __redis_monitored.candidate] }}"
@@ -87,7 +87,7 @@
     # New hosts have neither an ACL file nor a Sentinel configuration.
     - name: Write the initial files of the members
       holdfast.platform.redis_member:
-        anew: true
+        reinitialize: true
         primary: "{{ __redis_planned.leaders | first }}"
         directories: {server: "{{ __redis_prepared.place }}", sentinel: "{{ __redis_sentinel_data }}"}
       when: not ansible_check_mode
@@ -129,7 +129,7 @@
 
 - name: Record the restore in the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       copy: "{{ __redis_selected.chosen.id[:8] }}"
       repository: "{{ __redis_selected.chosen.repository }}"
       rpo_seconds: "{{ (__redis_outage_start | float - __redis_selected.chosen.time) | round(1) }}"
@@ -141,5 +141,5 @@
 
 - name: Show the restore summary
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

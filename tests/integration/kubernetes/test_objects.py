@@ -174,7 +174,7 @@ def test_namespace_with_foreign_objects_is_pruned_only_if_confirmed(
         assert (
             f"Namespace {shop} is no longer declared, and holds 1 object of others (ConfigMap {shop}/orders)" in reason
         )
-        assert f"site_give_up=namespace/{shop} " in reason
+        assert f"site_confirm_data_loss=namespace/{shop} " in reason
     # The namespace is unchanged and remains in the set.
     cluster.kubectl("get", "-n", shop, "resourcequota", "quota")
     again = run(kept)
@@ -182,7 +182,7 @@ def test_namespace_with_foreign_objects_is_pruned_only_if_confirmed(
     gone = [f"ResourceQuota {shop}/quota", f"Namespace {shop}", f"ConfigMap {shop}/orders"]
     apply = Apply(client, name, "kube-system")
     for check in (True, False):
-        outcome = apply.run([kept], check=check, give_up=[f"namespace/{shop}"])
+        outcome = apply.run([kept], check=check, confirm_data_loss=[f"namespace/{shop}"])
         assert (outcome.pruned, outcome.kept) == (gone, [])
     live: Any = cluster.get_json("namespace", shop)
     assert live["metadata"]["deletionTimestamp"]
@@ -195,7 +195,7 @@ def test_crd_with_foreign_custom_resources_is_not_pruned(cluster: Cluster, run: 
     cluster.kubectl("apply", "-f", "-", stdin=json.dumps(widget | {"metadata": {"name": "t", "namespace": "default"}}))
     outcome = run()
     assert outcome.pruned == ["Widget.others.test default/w"]
-    assert "site_give_up=definition/widgets.others.test " in outcome.kept[0]
+    assert "site_confirm_data_loss=definition/widgets.others.test " in outcome.kept[0]
     cluster.kubectl("delete", "widgets.others.test", "t")
     assert run().pruned == ["CustomResourceDefinition.apiextensions.k8s.io widgets.others.test"]
 

@@ -7,7 +7,7 @@
     - name: Create the secrets that are missing
       holdfast.platform.secrets:
         extra: "{{ test_extra | default({}) }}"
-        give_up: "{{ test_give_up | default([]) }}"
+        confirm_data_loss: "{{ test_give_up | default([]) }}"
 
     - name: Read a secret on every host
       ansible.builtin.set_fact:

@@ -278,7 +278,7 @@ def test_certificate_is_reissued_when_declared_names_change(issued: None) -> Non
 
 def test_new_ca_needs_confirmation_and_reissues_all_certificates(issued: None) -> None:
     (HOME / "secrets" / "pki.yml").unlink()
-    confirmation = re.search(r"site_give_up=(secrets/[0-9a-f]{12}) ", play(fails=True).output)
+    confirmation = re.search(r"site_confirm_data_loss=(secrets/[0-9a-f]{12}) ", play(fails=True).output)
     assert confirmation
     assert not (HOME / "secrets" / "pki.yml").exists()
     run = play(test_give_up=confirmation[1])

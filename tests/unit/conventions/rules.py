@@ -57,19 +57,20 @@ def contract(role: Path) -> list[str]:
     if not isinstance(descriptor, dict):
         return [f"{role}/meta/service.yml: missing; every role is a service and has a descriptor"]
     violations = []
-    verbs = set(descriptor.get("verbs", []))
+    operations = set(descriptor.get("operations", []))
     files = {path.stem for path in (role / "tasks").glob("*.yml")}
     violations += [
-        f"{role}/tasks/{verb}.yml: missing; the descriptor lists this entry point" for verb in sorted(verbs - files)
+        f"{role}/tasks/{operation}.yml: missing; the descriptor lists this entry point"
+        for operation in sorted(operations - files)
     ]
     violations += [
-        f"{role}/tasks/{name}.yml: not in the descriptor's verbs; put included tasks in a subdirectory of tasks/"
-        for name in sorted(files - verbs)
+        f"{role}/tasks/{name}.yml: not in the descriptor's operations; put included tasks in a subdirectory of tasks/"
+        for name in sorted(files - operations)
     ]
     specs = (load(role / "meta/argument_specs.yml") or {}).get("argument_specs", {})
     violations += [
-        f"{role}/meta/argument_specs.yml: entry points {sorted(specs)}; the descriptor's verbs are {sorted(verbs)}"
-        for _ in range(set(specs) != verbs)
+        f"{role}/meta/argument_specs.yml: entry points {sorted(specs)}; the descriptor's operations are {sorted(operations)}"
+        for _ in range(set(specs) != operations)
     ]
     if "main" in specs:
         violations += defaults(role, specs["main"].get("options") or {})

@@ -160,13 +160,13 @@ def test_plays_use_the_linear_strategy() -> None:
         assert {*plays} <= {"  strategy: linear"}, path
 
 
-@pytest.mark.parametrize("verb", ["main", "verify", "backup", "restore", "upgrade", "remove", "drill", "rotate"])
-def test_playbook_has_a_play_for_each_service_with_the_operation(tmp_path: Path, verb: str) -> None:
+@pytest.mark.parametrize("operation", ["main", "verify", "backup", "restore", "upgrade", "remove", "drill", "rotate"])
+def test_playbook_has_a_play_for_each_service_with_the_operation(tmp_path: Path, operation: str) -> None:
     catalogue = services_catalogue.load()
     plays = tmp_path / "plays.yml"
-    plays.write_text(services_plays.text(verb, catalogue), encoding="utf-8")
+    plays.write_text(services_plays.text(operation, catalogue), encoding="utf-8")
     assert rules.task_style(plays) == []
-    titles = [service.title for service in catalogue.plays(verb)]
+    titles = [service.title for service in catalogue.plays(operation)]
     assert [play["name"] for play in rules.load(plays)][: len(titles)] == titles != []
 
 
@@ -233,7 +233,7 @@ def test_installed_collections_satisfy_the_version_requirements() -> None:
 # Input that violates the rules
 
 VALID_ROLE = {
-    "meta/service.yml": "verbs: [main, verify]",
+    "meta/service.yml": "operations: [main, verify]",
     "meta/argument_specs.yml": """
 argument_specs:
   main:
@@ -271,7 +271,7 @@ def role(directory: Path, changes: dict[str, str | None], basename: str = "demo"
         ({}, None),
         ({"meta/service.yml": None}, "service.yml: missing"),
         ({"tasks/verify.yml": None}, "verify.yml: missing"),
-        ({"tasks/extra.yml": "[]"}, "extra.yml: not a verb"),
+        ({"tasks/extra.yml": "[]"}, "extra.yml: not a operation"),
         ({"tasks/steps/extra.yml": "[]"}, None),
         ({"meta/argument_specs.yml": "argument_specs: {main: {options: {}}}"}, "entry points ['main']"),
         ({"defaults/main.yml": "demo_port: 80\ndemo_host: x"}, "demo_host of defaults/main.yml is missing"),

@@ -95,7 +95,7 @@ for (const dashboard of data.dashboards) {
   for (const panel of dashboard.panels) {
     const card = add(section, "article");
     add(card, "h3", panel.title, {title: panel.query});
-    add(card, "p", panel.shows);
+    add(card, "p", panel.description);
     if (panel.problem) add(card, "p", panel.problem, {className: "bad"});
     else if (!panel.lines.length) add(card, "p", "No data in this time range", {className: "bad"});
     else containers.push([panel, add(card, "div")]);

@@ -11,14 +11,14 @@
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __consul_backup }}/settings.json"
-    state: vacant
-    give_up: "{{ site_give_up | default([]) }}"
+    operation: assert_empty
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   when: __consul_backups
   run_once: true
 
 - name: Start all servers in bootstrap mode
   holdfast.platform.consul_member:
-    state: formed
+    state: bootstrapped
     name: "{{ inventory_hostname }}"
   module_defaults:
     holdfast.platform.consul_member: "{{ __consul_access }}"

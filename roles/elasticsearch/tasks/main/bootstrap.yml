@@ -9,19 +9,19 @@
     quiet: true
 
 - name: Refuse to bootstrap if snapshots of a previous cluster exist
-  holdfast.platform.elasticsearch_copies:
-    state: vacant
+  holdfast.platform.elasticsearch_snapshot:
+    operation: assert_empty
     directories: "{{ __elasticsearch_shared }}"
-    give_up: "{{ site_give_up | default([]) }}"
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   module_defaults:
-    holdfast.platform.elasticsearch_copies: "{{ __elasticsearch_access }}"
+    holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_access }}"
   when: __elasticsearch_shared | length > 0 and not __elasticsearch_restoring | default(false)
   any_errors_fatal: true
 
 - name: Bootstrap the master-eligible members
   holdfast.platform.elasticsearch_member:
     name: "{{ inventory_hostname }}"
-    founders: "{{ __elasticsearch_masters }}"
+    initial_masters: "{{ __elasticsearch_masters }}"
   module_defaults:
     holdfast.platform.elasticsearch_member: "{{ __elasticsearch_access }}"
   when: inventory_hostname in __elasticsearch_masters

@@ -24,14 +24,14 @@
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __etcd_backup }}/settings.json"
-    state: vacant
-    give_up: "{{ site_give_up | default([]) }}"
+    operation: assert_empty
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   when: [not __etcd_joins, __etcd_backups]
   run_once: true
 
 - name: Bootstrap the cluster
   holdfast.platform.etcd_member:
-    state: formed
+    state: bootstrapped
     name: "{{ inventory_hostname }}"
     peer_url: "{{ __etcd_peer_url }}"
     data_dir: "{{ __etcd_data }}"

@@ -18,14 +18,14 @@
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __kubernetes_settings }}"
-    state: vacant
-    give_up: "{{ site_give_up | default([]) }}"
+    operation: assert_empty
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   when: __kubernetes_backups and __kubernetes_member_states[__kubernetes_bootstrapper] | default('') == 'unformed'
   run_once: true
 
 - name: Bootstrap the cluster
   holdfast.platform.kubernetes_member:
-    state: founded
+    state: bootstrapped
   when: inventory_hostname == __kubernetes_bootstrapper
 
 # etcd accepts only one new member at a time (kubeadm #2005).

@@ -16,8 +16,8 @@
 - name: Select the backup
   holdfast.platform.restic:
     settings: "{{ __kubernetes_settings }}"
-    state: chosen
-    copy: "{{ kubernetes_restore_time }}"
+    operation: select
+    backup: "{{ kubernetes_restore_time }}"
   run_once: true
   any_errors_fatal: true
   register: __kubernetes_selected
@@ -31,7 +31,7 @@
 - name: Restore the cluster
   module_defaults:
     holdfast.platform.kubernetes_restore:
-      copy: "{{ __kubernetes_selected.chosen }}"
+      backup: "{{ __kubernetes_selected.chosen }}"
       name: "{{ inventory_hostname }}"
       members: "{{ dict(kubernetes_members | map(attribute='name') | zip(kubernetes_members | holdfast.platform.endpoints(2380))) }}"
       token: "{{ __kubernetes_token }}"
@@ -75,7 +75,7 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       copy: "{{ __kubernetes_selected.chosen.id[:8] }}"
       repository: "{{ __kubernetes_selected.chosen.repository }}"
       rpo_seconds: "{{ (__kubernetes_outage_start | float - __kubernetes_selected.chosen.time) | round(1) }}"

@@ -11,7 +11,7 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: # noqa: var-naming[no-role-prefix]
+    recorded_metrics: # noqa: var-naming[no-role-prefix]
       member: "{{ kubernetes_restore_time }}"
       revision: "{{ hostvars[kubernetes_restore_time].__kubernetes_survivor.revision }}"
   run_once: true

@@ -20,7 +20,7 @@
   block:
     - name: Make kubelets fetch new tokens
       holdfast.platform.kubernetes_tokens:
-        state: asked
+        state: requested
       loop: "{{ __kubernetes_reachable }}"
       delegate_to: "{{ item }}"
 

@@ -45,7 +45,7 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_figures: "{{ __figures | combine(__done.seconds) }}"  # noqa: var-naming[no-role-prefix]
+    recorded_metrics: "{{ __figures | combine(__done.seconds) }}"  # noqa: var-naming[no-role-prefix]
   vars:
     __figures:
       target: "{{ (__done.target.kind ~ ' ' ~ __done.target.value) | trim }}"
@@ -60,5 +60,5 @@
 
 - name: Show the restore results
   ansible.builtin.debug:
-    var: recorded_figures
+    var: recorded_metrics
   run_once: true

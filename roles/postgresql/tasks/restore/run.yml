@@ -3,7 +3,7 @@
   holdfast.platform.postgresql_restore:
     step: plan
     set: "{{ postgresql_restore_set }}"
-    looks: "{{ ansible_play_hosts | map('extract', hostvars, '__postgresql_restore_look') | map(attribute='look') }}"
+    inspections: "{{ ansible_play_hosts | map('extract', hostvars, '__postgresql_restore_look') | map(attribute='look') }}"
     superuser_password: "{{ postgresql_superuser_password }}"
   register: __postgresql_restore_plan
   run_once: true

@@ -12,19 +12,19 @@
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __rabbitmq_backup }}/settings.json"
-    state: vacant
-    give_up: "{{ site_give_up | default([]) }}"
+    operation: assert_empty
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   when: [__rabbitmq_backups, not __rabbitmq_restoring | default(false)]
   run_once: true
 
 # No member has data, so any of them can bootstrap the cluster.
 - name: Select the bootstrap member
   ansible.builtin.set_fact:
-    __rabbitmq_bootstrap_member: "{{ __rabbitmq_membership_states | holdfast.platform.founder }}"
+    __rabbitmq_bootstrap_member: "{{ __rabbitmq_membership_states | holdfast.platform.bootstrap_host }}"
 
 - name: Allow the bootstrap member to start without data
   holdfast.platform.rabbitmq_member:
-    state: formed
+    state: bootstrapped
   when: inventory_hostname == __rabbitmq_bootstrap_member
 
 - name: Start the bootstrap member

@@ -12,8 +12,8 @@
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.restic:
     settings: "{{ __redis_backup }}/settings.json"
-    state: vacant
-    give_up: "{{ site_give_up | default([]) }}"
+    operation: assert_empty
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   when: __redis_backups
   run_once: true
 

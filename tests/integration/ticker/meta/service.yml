@@ -8,4 +8,4 @@ flows: [{from: site, to: web}]
 certificates: {ticker: {owner: root, usage: [server, client], ports: [web]}}
 probe: {port: web}
 leader: {port: web, path: /leader}
-verbs: [main, maintenance, switchover]
+operations: [main, maintenance, switchover]

@@ -26,7 +26,7 @@ kind: stateless
 after: [base]
 ports: {{web: {{number: {port}}}}}
 data: ["{data}/*.db"]
-verbs: [main, verify]
+operations: [main, verify]
 """,
     "tasks/main.yml": "[{{holdfast.platform.bundle: {{name: shop}}}}]",
     "defaults/main.yml": "shop_memory: 64",
@@ -106,9 +106,9 @@ def test_deployment_over_existing_data_needs_data_loss_confirmation(run: Run, tm
     refused = run(tmp_path / "site.json", 1)
     assert refused.returncode != 0
     assert "nothing was changed: here/shop: Shop has data here that are not ours" in refused.stdout
-    assert "run again with site_give_up=here/shop (holdfast: --confirm-data-loss here/shop)" in refused.stdout
+    assert "run again with site_confirm_data_loss=here/shop (holdfast: --confirm-data-loss here/shop)" in refused.stdout
     assert "Create the secrets that are missing" not in refused.stdout
-    outcome = run(tmp_path / "site.json", 1, "--extra-vars", "site_give_up=here/shop", "--check")
+    outcome = run(tmp_path / "site.json", 1, "--extra-vars", "site_confirm_data_loss=here/shop", "--check")
     assert "Create the secrets that are missing" in outcome.stdout
     assert re.search("^in the way +here +Shop: the host has ", outcome.stdout, re.MULTILINE)
     assert "has data here" not in outcome.stdout
@@ -126,8 +126,8 @@ def test_deployment_continues_when_existing_data_is_adopted(
 
 
 def test_deployment_is_refused_when_the_mirror_lacks_a_binary(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "programs: [jaeger]\n")
-    options = ("--extra-vars", "mirror_directory=/nonexistent site_give_up=here/shop")
+    monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "binaries: [jaeger]\n")
+    options = ("--extra-vars", "mirror_directory=/nonexistent site_confirm_data_loss=here/shop")
     refused = run(ROOT / "playbooks/site.yml", 1, *options)
     assert "nothing was changed: the mirror has no jaeger for Shop; fill it: `holdfast mirror jaeger`" in refused.stdout
     assert "Create the secrets that are missing" not in refused.stdout
@@ -154,7 +154,7 @@ def test_packages_are_installed_early_only_where_no_role_could_refuse(
     monkeypatch.setitem(ROLE, "vars/main.yml", packages + variables)
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"].replace("*.db", data))
     tasks = [
-        {"holdfast.platform.assess": {"founding": True}, "register": "found"},
+        {"holdfast.platform.assess": {"bootstrap": True}, "register": "found"},
         {"ansible.builtin.copy": {"content": "{{ found.packages | to_json }}", "dest": str(tmp_path / "packages")}},
     ]
     play = {"hosts": "shop", "gather_facts": False, "tags": ["shop"], "tasks": tasks}

@@ -56,7 +56,9 @@ def test_invalid_inventory_is_reported_before_secrets_are_written(tmp_path: Path
     inventory.parent.mkdir()
     inventory.write_text(text, encoding="utf-8")
     (tmp_path / "password").write_text("sesame\n", encoding="utf-8")
-    play = [{"hosts": "all", "gather_facts": False, "tasks": [{"holdfast.platform.secrets": {"give_up": []}}]}]
+    play = [
+        {"hosts": "all", "gather_facts": False, "tasks": [{"holdfast.platform.secrets": {"confirm_data_loss": []}}]}
+    ]
     (tmp_path / "play.yml").write_text(yaml.safe_dump(play), encoding="utf-8")
     environment = {
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),

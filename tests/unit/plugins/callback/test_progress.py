@@ -84,7 +84,7 @@ def environment(site: Path) -> dict[str, str]:
         "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"),
         "ANSIBLE_CONFIG": str(site / "ansible.cfg"),
         "ANSIBLE_STDOUT_CALLBACK": "holdfast.platform.progress",
-        "HOLDFAST_FIGURES": str(site / "figures.json"),
+        "HOLDFAST_STATS_FILE": str(site / "stats.json"),
         "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}",
         "TERM": "xterm",
     }
@@ -120,7 +120,7 @@ def test_output_without_a_terminal_is_plain_and_honors_no_log(site: Path) -> Non
     assert "invocation" not in out
     table = out[out.rindex("service ") :].splitlines()
     assert "UNREACHABLE three (Change something); FAILED two (Break for good)" in table[1]
-    statistics = json.loads((site / "figures.json").read_text())
+    statistics = json.loads((site / "stats.json").read_text())
     # echo, two items, secret, copy (2), ping
     assert statistics["services"]["demo"]["round_trips"] == {"one": 7, "two": 8, "three": 0}
     assert statistics["services"]["demo"]["changed"] == 9

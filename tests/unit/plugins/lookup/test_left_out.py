@@ -42,7 +42,7 @@ pools:
 """,
     "group_vars/etcd.yml": "{rack: '{{ zone }} of {{ inventory_hostname }}', ansible_ssh_common_args: -J door1}",
     "host_vars/db3.yml": "rack: file",
-    "roles/shop/meta/service.yml": "{tier: ops, kind: stateless, verbs: [main, verify]}",
+    "roles/shop/meta/service.yml": "{tier: ops, kind: stateless, operations: [main, verify]}",
     "roles/shop/tasks/main.yml": "[]",
     "roles/shop/tasks/verify.yml": "[]",
 }

@@ -30,7 +30,7 @@ def module_options(certificate: Path, **members: Server) -> dict[str, Any]:
     access = {"ca": str(certificate), "user": "holdfast", "password": "x", "name": next(iter(members))}
     urls = {name: item.url for name, item in sorted(members.items())}
     declared = {"vhosts": '{"shop": {}}', "users": [], "definitions": None}
-    return {**access, **declared, "members": urls, "nodes": {}, "give_up": [], "only_degraded": False}
+    return {**access, **declared, "members": urls, "nodes": {}, "confirm_data_loss": [], "only_degraded": False}
 
 
 def test_definitions_are_read_once_before_the_first_write(server: Server, certificate: Path) -> None:

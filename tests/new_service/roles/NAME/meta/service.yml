@@ -7,4 +7,4 @@ ports:
   web: {number: 8080}
 flows:
   - {from: site, to: web}        # allowed clients: here, all hosts of the site
-verbs: [main, verify]
+operations: [main, verify]

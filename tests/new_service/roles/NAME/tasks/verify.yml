@@ -2,4 +2,4 @@
 - name: Check the service's health
   holdfast.platform.host_health:
     units: [haproxy.service]
-    urls: [{url: "http://{{ __NAME_bind }}/", says: NAME is not responding}]
+    urls: [{url: "http://{{ __NAME_bind }}/", failure_message: NAME is not responding}]

@@ -39,7 +39,7 @@ def test_expiry_is_exported_for_the_leaf_certificate_only(tmp_path: Path) -> Non
     assert ends.main(str(file), str(tmp_path / "pki")) == 0
     (line,) = [line for line in file.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
     name, expiry = line.split(" ")
-    assert name == 'holdfast_certificate_end_seconds{service="etcd",certificate="etcd"}'
+    assert name == 'holdfast_certificate_expiry_timestamp_seconds{service="etcd",certificate="etcd"}'
     assert abs(int(expiry) - time.time() - 5 * 86400) < 60
     assert oct(file.stat().st_mode)[-3:] == "644"
 

@@ -48,7 +48,7 @@ def test_refusal_names_restore_and_data_loss_confirmation() -> None:
     (message,) = unconfirmed(previous_cluster_losses(SETTINGS, {"a": [], "b": BACKUPS}), ["etcd/aaaaaaaa"])
     assert "copies of an older etcd, the newest of 1970-01-01T01:23:22Z in b" in message
     assert "holdfast restore etcd" in message
-    assert "site_give_up=etcd/cccccccc" in message
+    assert "site_confirm_data_loss=etcd/cccccccc" in message
 
 
 @pytest.mark.parametrize(

@@ -30,5 +30,5 @@ def test_each_loss_must_be_confirmed_by_its_exact_name(
     reasons = unconfirmed(losses, confirmed)
     assert len(reasons) == len(names)
     for reason, name in zip(reasons, names, strict=True):
-        assert f"site_give_up={name} " in reason
+        assert f"site_confirm_data_loss={name} " in reason
         assert "objects of others" in reason or "object of others" in reason

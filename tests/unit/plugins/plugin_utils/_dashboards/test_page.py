@@ -47,7 +47,7 @@ def query_results(queries: list[str], height: float) -> dict[str, Any]:
 
 def test_browser_draws_every_panel_and_escapes_markup(tmp_path: Path) -> None:
     dashboards = panels.dashboards(catalogue.load().services.values())
-    dashboards[-1]["panels"].append({"title": EVIL, "shows": EVIL, "unit": "count", "query": "evil"})
+    dashboards[-1]["panels"].append({"title": EVIL, "description": EVIL, "unit": "count", "query": "evil"})
     queries = [panel["query"] for item in dashboards for panel in item["panels"]]
     results = query_results(queries, 0.3)
     results["answers"]["evil"]["series"][0]["labels"]["host"] = EVIL

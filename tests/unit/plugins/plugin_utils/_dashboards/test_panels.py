@@ -15,7 +15,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards impo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
-PANEL = {"title": "Orders", "shows": "What is sold.", "unit": "rate", "query": "rate(orders[5m])"}
+PANEL = {"title": "Orders", "description": "What is sold.", "unit": "rate", "query": "rate(orders[5m])"}
 
 
 def services(root: Path, **documents: Any) -> catalogue.Catalogue:
@@ -24,7 +24,9 @@ def services(root: Path, **documents: Any) -> catalogue.Catalogue:
         meta = root / name / "meta"
         meta.mkdir(parents=True)
         scrapes = ", scrapes: true" if name == "watch" else ""
-        (meta / "service.yml").write_text(f"{{tier: app, kind: stateless, verbs: [main]{scrapes}}}", encoding="utf-8")
+        (meta / "service.yml").write_text(
+            f"{{tier: app, kind: stateless, operations: [main]{scrapes}}}", encoding="utf-8"
+        )
         if document:
             (meta / "dashboard.yml").write_text(yaml.safe_dump(document), encoding="utf-8")
     return catalogue.load([root])

@@ -32,7 +32,7 @@ BASE: dict[str, Any] = {
     "kind": "stateless",
     "everywhere": True,
     "ports": {"ssh": {"number": 22}, "console": {"number": 23, "closed": True}},
-    "verbs": ["main"],
+    "operations": ["main"],
 }
 ETCD: dict[str, Any] = {
     "tier": "data",
@@ -49,7 +49,7 @@ ETCD: dict[str, Any] = {
     "probe": {"port": "client"},
     "backup": {"method": "snapshot", "every": "1h"},
     "packages": ["etcd-.*"],
-    "verbs": ["main", "verify"],
+    "operations": ["main", "verify"],
 }
 POSTGRESQL: dict[str, Any] = {
     "tier": "data",
@@ -58,7 +58,7 @@ POSTGRESQL: dict[str, Any] = {
     "secrets": {"etcd": {}, "superuser": {}},
     "uses": {"etcd": {"secret": "etcd", "prefixes": ["/pg/", "/a/"]}, "base": {"secret": "superuser"}},
     "packages": ["postgresql-.*", "patroni"],
-    "verbs": ["main"],
+    "operations": ["main"],
 }
 
 
@@ -87,7 +87,7 @@ def problems(root: Path) -> list[tuple[str, str, str]]:
 def test_descriptor_fields_are_loaded(describe: Describe) -> None:
     catalogue = services_catalogue.load([describe({"base": BASE, "etcd": ETCD})])
     etcd = catalogue.service("etcd")
-    assert (etcd.tier, etcd.kind, etcd.everywhere, etcd.after, etcd.verbs) == (
+    assert (etcd.tier, etcd.kind, etcd.everywhere, etcd.after, etcd.operations) == (
         "data",
         "quorum",
         False,
@@ -257,7 +257,7 @@ def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
     [
         ("afer", ["base"], "afer", "unknown key", "did you mean 'after'?"),
         ("kind", None, "kind", "missing", "give quorum, replicated or stateless"),
-        ("verbs", None, "verbs", "missing", "give a list of the task files"),
+        ("operations", None, "operations", "missing", "give a list of the task files"),
         ("tier", None, "tier", "missing", "or `everywhere: true`"),
         ("tier", "dta", "tier", "not one of the possible values", "did you mean 'data'?"),
         ("kind", "quorate", "kind", "not one of the possible values", "did you mean 'quorum'?"),
@@ -330,8 +330,8 @@ def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
         ("connects", {"base": ["ssh", "shh"]}, "connects.base", "unknown port", "did you mean 'ssh'?"),
         ("connects", {"base": "console"}, "connects.base", "the port is closed to others", "have a flow from etcd"),
         ("follows", ["bsae"], "follows[0]", "unknown service", "did you mean 'base'?"),
-        ("hosts", {"upgrad": "all"}, "hosts.upgrad", "not a valid name", "a verb"),
-        ("verbs", ["main", "verfy"], "verbs[1]", "not one of the possible values", "did you mean 'verify'?"),
+        ("hosts", {"upgrad": "all"}, "hosts.upgrad", "not a valid name", "a operation"),
+        ("operations", ["main", "verfy"], "operations[1]", "not one of the possible values", "did you mean 'verify'?"),
     ],
 )
 def test_invalid_descriptor_field_is_reported_with_a_fix(
@@ -375,8 +375,8 @@ def test_dependency_cycles_are_reported(describe: Describe, after: dict[str, lis
 
 
 def test_problems_of_all_descriptors_are_reported_together(describe: Describe) -> None:
-    found = problems(describe({"a": BASE | {"knd": 1, "verbs": ["mian"]}, "b": {"kind": "quorum"}}))
-    assert [key for key, _, _ in found] == ["knd", "verbs[0]", "tier", "verbs"]
+    found = problems(describe({"a": BASE | {"knd": 1, "operations": ["mian"]}, "b": {"kind": "quorum"}}))
+    assert [key for key, _, _ in found] == ["knd", "operations[0]", "tier", "operations"]
 
 
 def test_service_name_must_be_a_valid_ansible_group_name(describe: Describe) -> None:
@@ -386,7 +386,7 @@ def test_service_name_must_be_a_valid_ansible_group_name(describe: Describe) -> 
 
 
 @pytest.mark.parametrize(
-    ("verb", "names"),
+    ("operation", "names"),
     [
         ("main", ["base", "a", "b", "c"]),
         ("remove", ["b", "a"]),  # a service is removed before its dependencies
@@ -395,28 +395,28 @@ def test_service_name_must_be_a_valid_ansible_group_name(describe: Describe) -> 
         ("drill", []),
     ],
 )
-def test_plays_are_selected_and_ordered_per_operation(describe: Describe, verb: str, names: list[str]) -> None:
+def test_plays_are_selected_and_ordered_per_operation(describe: Describe, operation: str, names: list[str]) -> None:
     services = {
-        "a": {"after": ["base"], "secrets": {"x": {}}, "verbs": ["main", "remove", "upgrade"]},
+        "a": {"after": ["base"], "secrets": {"x": {}}, "operations": ["main", "remove", "upgrade"]},
         "b": {
             "after": ["a"],
             "last": ["rotate"],
             "hosts": {"upgrade": ""},
-            "verbs": ["main", "remove", "rotate", "upgrade"],
+            "operations": ["main", "remove", "rotate", "upgrade"],
         },
-        "c": {"after": ["b"], "verbs": ["main", "rotate"]},
+        "c": {"after": ["b"], "operations": ["main", "rotate"]},
     }
     descriptors_by_name = {
         name: {"tier": "app", "kind": "stateless", **declared} for name, declared in services.items()
     }
     catalogue = services_catalogue.load([describe({"base": BASE, **descriptors_by_name})])
-    assert [service.name for service in catalogue.plays(verb)] == names
+    assert [service.name for service in catalogue.plays(operation)] == names
 
 
 def test_dependents_are_deployed_after_a_service_marked_last(describe):
     services = {"a": {"last": ["main"]}, "b": {"after": ["a"]}, "c": {"after": ["b"]}, "d": {}}
     descriptors_by_name = {
-        name: {"tier": "app", "kind": "stateless", "verbs": ["main"], **entry} for name, entry in services.items()
+        name: {"tier": "app", "kind": "stateless", "operations": ["main"], **entry} for name, entry in services.items()
     }
     catalogue = services_catalogue.load([describe(descriptors_by_name)])
     assert [service.name for service in catalogue.plays("main")] == ["d", "a", "b", "c"]
@@ -430,7 +430,7 @@ def test_reserved_service_name_is_rejected(describe: Describe, name: str) -> Non
 
 
 def test_part_of_a_role_is_loaded_as_a_separate_service(describe: Describe) -> None:
-    agent = {"kind": "stateless", "everywhere": True, "after": ["shop"], "verbs": ["main"]}
+    agent = {"kind": "stateless", "everywhere": True, "after": ["shop"], "operations": ["main"]}
     root = describe({"base": BASE, "shop": {**BASE, "after": ["base"]}, "shop/parts/agent": agent})
     found = services_catalogue.load([root])
     assert found.order() == ["base", "shop", "shop_agent"]
@@ -446,7 +446,9 @@ def test_service_defined_in_two_roots_is_rejected(tmp_path: Path) -> None:
         services_catalogue.load([tmp_path / "one", tmp_path / "two"])
 
 
-@pytest.mark.parametrize("descriptor", [{"verbs": ["main"]}, BASE | {"flows": "x"}, BASE | {"ports": {"a": {"nr": 1}}}])
+@pytest.mark.parametrize(
+    "descriptor", [{"operations": ["main"]}, BASE | {"flows": "x"}, BASE | {"ports": {"a": {"nr": 1}}}]
+)
 def test_unusable_descriptor_is_rejected_even_without_validation(
     describe: Describe, descriptor: dict[str, Any]
 ) -> None:

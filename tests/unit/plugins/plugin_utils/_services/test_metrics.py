@@ -53,7 +53,13 @@ DEFAULT_JOB = {
 def test_scrape_jobs_are_built_for_metrics_endpoints_with_hosts(
     tmp_path: Path, metrics: Any, overrides: dict[str, dict[str, int]], jobs: list[dict[str, Any]]
 ) -> None:
-    descriptor = {"tier": "data", "kind": "stateless", "ports": PORTS, "secrets": {"figures": {}}, "verbs": ["main"]}
+    descriptor = {
+        "tier": "data",
+        "kind": "stateless",
+        "ports": PORTS,
+        "secrets": {"figures": {}},
+        "operations": ["main"],
+    }
     file = tmp_path / "shop/meta/service.yml"
     file.parent.mkdir(parents=True)
     file.write_text(yaml.safe_dump(descriptor | ({"metrics": metrics} if metrics else {})), encoding="utf-8")
@@ -67,7 +73,7 @@ def test_alert_rules_come_only_from_placed_services(tmp_path: Path) -> None:
     for name in ("shop", "till"):
         file = tmp_path / name / "meta/service.yml"
         file.parent.mkdir(parents=True)
-        file.write_text("{tier: app, kind: stateless, verbs: [main]}", encoding="utf-8")
+        file.write_text("{tier: app, kind: stateless, operations: [main]}", encoding="utf-8")
     (tmp_path / "shop/meta/alerts.yml").write_text("groups: [{name: shop, rules: []}]", encoding="utf-8")
     catalogue = services_catalogue.load([tmp_path])
     assert services_metrics.rules(catalogue.site_services(["shop", "till"])) == [{"name": "shop", "rules": []}]
@@ -85,7 +91,9 @@ def test_alert_rules_come_only_from_placed_services(tmp_path: Path) -> None:
 )
 def test_supported_rule_file_formats_are_loaded(tmp_path: Path, name: str, text: str, groups: list[Any]) -> None:
     (tmp_path / "shop/meta").mkdir(parents=True)
-    (tmp_path / "shop/meta/service.yml").write_text("{tier: app, kind: stateless, verbs: [main]}", encoding="utf-8")
+    (tmp_path / "shop/meta/service.yml").write_text(
+        "{tier: app, kind: stateless, operations: [main]}", encoding="utf-8"
+    )
     (tmp_path / "shop/meta" / name).write_text(text, encoding="utf-8")
     assert services_metrics.rules(services_catalogue.load([tmp_path]).site_services(["shop"])) == groups
 

@@ -20,7 +20,7 @@ PROBERS = {zone: {"name": f"w{zone}", "address": f"10.0.{n}.61", "zone": zone} f
 
 def probes(tmp_path: Path, shop: dict[str, Any], zones: str = "ab", address: str = "10.0.1.11") -> list[dict[str, Any]]:
     """Return the probes of a site that has the shop in zone a and probing hosts in the given zones."""
-    common = {"tier": "data", "kind": "stateless", "ports": {"web": {"number": 443}}, "verbs": ["main"]}
+    common = {"tier": "data", "kind": "stateless", "ports": {"web": {"number": 443}}, "operations": ["main"]}
     for name, extra in (("shop", shop), ("watch", {"probes": "web"})):
         file = tmp_path / name / "meta/service.yml"
         file.parent.mkdir(parents=True)

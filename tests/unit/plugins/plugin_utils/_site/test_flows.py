@@ -19,51 +19,51 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.flows impo
 
 SERVICES = """
 base:
-  {kind: stateless, everywhere: true, ports: {ssh: {number: 22}}, flows: [{from: admin, to: ssh}], verbs: [main]}
+  {kind: stateless, everywhere: true, ports: {ssh: {number: 22}}, flows: [{from: admin, to: ssh}], operations: [main]}
 etcd:
   tier: data
   kind: quorum
   after: [base]
   ports: {client: {number: 2379}, peer: {number: 2380}, debug: {number: 2381}}
   flows: [{from: etcd, to: peer}, {from: etcd, to: client}]
-  verbs: [main]
+  operations: [main]
 alerts:
   tier: ops
   kind: stateless
   after: [etcd]
   ports: {web: {number: 9093}, gossip: {number: 9094, protocol: udp}}
   flows: [{from: [admin, tier/ops], to: web}, {from: tier/edge, to: web}, {from: alerts, to: gossip}]
-  verbs: [main]
+  operations: [main]
 time:
   tier: ops
   kind: stateless
   ports: {ntp: {number: 123, protocol: udp}}
   flows: [{from: site, to: ntp}]
-  verbs: [main]
+  operations: [main]
 everyone:
-  {tier: ops, kind: stateless, ports: {log: {number: 514}}, flows: [{from: base, to: log}], verbs: [main]}
+  {tier: ops, kind: stateless, ports: {log: {number: 514}}, flows: [{from: base, to: log}], operations: [main]}
 postgresql:
   tier: data
   kind: replicated
   after: [etcd]
   connects: {etcd: client}
   backup: {method: pgbackrest, every: 6h}
-  verbs: [main]
-watch: {tier: ops, kind: stateless, scrapes: true, verbs: [main]}
-knock: {tier: ops, kind: stateless, ports: {web: {number: 9115}}, probes: web, verbs: [main]}
+  operations: [main]
+watch: {tier: ops, kind: stateless, scrapes: true, operations: [main]}
+knock: {tier: ops, kind: stateless, ports: {web: {number: 9115}}, probes: web, operations: [main]}
 queue:
   tier: data
   kind: quorum
   ports: {client: {number: 5671}, figures: {number: 15692, closed: true}, names: {number: 4369}}
   metrics: {port: figures}
   login: {port: client}
-  verbs: [main]
+  operations: [main]
 store:
   tier: ops
   kind: replicated
   ports: {sftp: {number: 2222}}
   flows: [{from: [backups, alerts], to: sftp}]
-  verbs: [main]
+  operations: [main]
 """
 
 

@@ -21,10 +21,10 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.model impo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import schema_problems
 
 SERVICES = """
-base: {kind: stateless, everywhere: true, ports: {ssh: {number: 22}}, verbs: [main]}
-etcd: {tier: data, kind: quorum, ports: {client: {number: 2379}, peer: {number: 2380}}, verbs: [main]}
-postgresql: {tier: data, kind: replicated, after: [etcd], ports: {client: {number: 5432}}, verbs: [main]}
-web: {tier: app, kind: stateless, ports: {http: {number: 8000}}, verbs: [main]}
+base: {kind: stateless, everywhere: true, ports: {ssh: {number: 22}}, operations: [main]}
+etcd: {tier: data, kind: quorum, ports: {client: {number: 2379}, peer: {number: 2380}}, operations: [main]}
+postgresql: {tier: data, kind: replicated, after: [etcd], ports: {client: {number: 5432}}, operations: [main]}
+web: {tier: app, kind: stateless, ports: {http: {number: 8000}}, operations: [main]}
 """
 
 SITE = """

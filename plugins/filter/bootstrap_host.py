@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-name: founder
+name: bootstrap_host
 short_description: Select the host that bootstraps a Kubernetes cluster
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
@@ -24,7 +24,7 @@ options:
 EXAMPLES = r"""
 - name: Show the host that bootstraps the cluster
   ansible.builtin.debug:
-    msg: "{{ {'control-a1': 'unformed', 'control-b1': 'unformed'} | holdfast.platform.founder }}"  # control-a1
+    msg: "{{ {'control-a1': 'unformed', 'control-b1': 'unformed'} | holdfast.platform.bootstrap_host }}"  # control-a1
 """
 
 RETURN = r"""
@@ -37,7 +37,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 
-def founder(states: Mapping[str, str]) -> str:
+def bootstrap_host(states: Mapping[str, str]) -> str:
     """Return the host that bootstraps the cluster, or an empty string."""
     interrupted = sorted(host for host, state in states.items() if state == "founding")
     if interrupted:
@@ -50,4 +50,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
-        return {"founder": founder}
+        return {"bootstrap_host": bootstrap_host}

@@ -2,8 +2,8 @@
 # The responsible member backs up the cluster; the others do nothing.
 - name: Back up the cluster to its repositories
   holdfast.platform.restic:
-    settings: "/etc/holdfast/backup/{{ copied_service }}/settings.json"
-    state: made
+    settings: "/etc/holdfast/backup/{{ backup_metrics_service }}/settings.json"
+    operation: backup
   any_errors_fatal: true
   register: __common_backup
 
@@ -20,7 +20,7 @@
 
 - name: Record the backup statistics
   ansible.builtin.set_fact:
-    recorded_figures: "{{ __common_statistics | combine(__common_service_statistics) }}" # noqa: var-naming[no-role-prefix]
+    recorded_metrics: "{{ __common_statistics | combine(__common_service_statistics) }}" # noqa: var-naming[no-role-prefix]
   when: not ansible_check_mode
   run_once: true
   vars:
@@ -30,4 +30,4 @@
       copies: "{{ __common_backups[0].repositories.values() | map(attribute='id') | map('truncate', 8, true, '') | join(', ') }}"
       seconds: "{{ __common_backups[0].repositories.values() | sum(attribute='seconds') | round(1) }}"
       bytes: "{{ __common_backups[0].bytes }}"
-    __common_service_statistics: "{{ dict(copied_figures | zip(copied_figures | map('extract', __common_backups[0].figures))) }}"
+    __common_service_statistics: "{{ dict(backup_metrics_keys | zip(backup_metrics_keys | map('extract', __common_backups[0].figures))) }}"

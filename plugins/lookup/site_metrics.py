@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-name: figures
+name: site_metrics
 short_description: Export site data that only the controller has as Prometheus metrics
 version_added: 0.1.0
 author: [Holdfast founders (@holdfast)]
@@ -23,7 +23,7 @@ options:
 EXAMPLES = r"""
 - name: Show the controller's metrics
   ansible.builtin.debug:
-    msg: "{{ lookup('holdfast.platform.figures') }}"
+    msg: "{{ lookup('holdfast.platform.site_metrics') }}"
 """
 
 RETURN = r"""
@@ -47,7 +47,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 
 class LookupModule(LookupBase):
-    """`lookup('holdfast.platform.figures')`."""
+    """`lookup('holdfast.platform.site_metrics')`."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
         """Return the metrics text as a single item."""
@@ -63,4 +63,4 @@ class LookupModule(LookupBase):
             services = catalogue.load(check=False).backed_up(groups)
         except (SecretsError, InvalidError, evidence.EvidenceError) as error:
             raise AnsibleError(str(error)) from error
-        return [site_metrics.metrics(secrets, records, [item.name for item in services if "drill" in item.verbs])]
+        return [site_metrics.metrics(secrets, records, [item.name for item in services if "drill" in item.operations])]

@@ -11,6 +11,6 @@
 
 - name: Check that a member to remove is specified
   ansible.builtin.assert:
-    that: lookup('ansible.builtin.vars', leaving_key) | length > 0
-    fail_msg: "{{ leaving_key }} is empty: specify the member to remove, as in holdfast remove data-b1"
+    that: lookup('ansible.builtin.vars', removal_variable) | length > 0
+    fail_msg: "{{ removal_variable }} is empty: specify the member to remove, as in holdfast remove data-b1"
     quiet: true

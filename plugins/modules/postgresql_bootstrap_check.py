@@ -2,12 +2,12 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module holdfast.platform.postgresql_founding."""
+"""The module holdfast.platform.postgresql_bootstrap_check."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: postgresql_founding
+module: postgresql_bootstrap_check
 short_description: Refuse to bootstrap a PostgreSQL cluster if backups of a previous one exist
 version_added: 0.1.0
 author:
@@ -28,7 +28,7 @@ options:
     description: Prefix of the cluster's Patroni keys in etcd, with a trailing slash.
     type: str
     required: true
-  give_up:
+  confirm_data_loss:
     description:
       - Names for which permanent data loss is confirmed. This module uses C(postgresql/) followed by the identifier
         from the error message.
@@ -46,10 +46,10 @@ attributes:
 
 EXAMPLES = r"""
 - name: Check for backups of a previous cluster
-  holdfast.platform.postgresql_founding:
+  holdfast.platform.postgresql_bootstrap_check:
     stanza: lab
     prefix: /holdfast/postgresql/lab/
-    give_up: "{{ site_give_up | default([]) }}"
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
     guard: "{{ __postgresql_guard }}"
 """
 
@@ -106,7 +106,7 @@ def find_previous_clusters(params: Mapping[str, Any]) -> list[data_loss.Loss]:
 def prepare_bootstrap(params: Mapping[str, Any]) -> list[str]:
     """Prepare the bootstrap and return the confirmed losses. Raises Failed if a loss is not confirmed."""
     losses = [] if has_leader(params["guard"]) else find_previous_clusters(params)
-    reasons = data_loss.unconfirmed(losses, params["give_up"])
+    reasons = data_loss.unconfirmed(losses, params["confirm_data_loss"])
     if reasons:
         raise Failed("; ".join(reasons))
     for loss in losses:
@@ -127,7 +127,7 @@ def main() -> None:
         argument_spec={
             "stanza": {"type": "str", "required": True},
             "prefix": {"type": "str", "required": True},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
             "guard": guard_options.OPTION,
         },
         supports_check_mode=True,

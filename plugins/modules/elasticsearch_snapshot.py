@@ -6,22 +6,22 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: elasticsearch_copies
+module: elasticsearch_snapshot
 short_description: Take, verify and restore snapshots of an Elasticsearch cluster
 version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - Works on snapshot repositories that M(holdfast.platform.elasticsearch_state) has registered.
-  - O(state=made) takes a snapshot in each of O(repositories) and test-restores one index from it. Such snapshots are
+  - O(operation=backup) takes a snapshot in each of O(repositories) and test-restores one index from it. Such snapshots are
     kept for 14 days, in addition to the scheduled ones.
-  - O(state=begun) does the same, but only in repositories that have no snapshot yet.
-  - O(state=vacant) fails if one of O(directories) already contains snapshots. Use it before bootstrapping a cluster.
-  - O(state=verified) fails if a member cannot write to a repository, or if a repository's latest snapshot is older than
+  - O(operation=initial_backup) does the same, but only in repositories that have no snapshot yet.
+  - O(operation=assert_empty) fails if one of O(directories) already contains snapshots. Use it before bootstrapping a cluster.
+  - O(operation=verify) fails if a member cannot write to a repository, or if a repository's latest snapshot is older than
     1.5 times O(every).
-  - O(state=restored) restores all missing indices from a snapshot, or those in O(indices). An existing index is never
+  - O(operation=restore) restores all missing indices from a snapshot, or those in O(indices). An existing index is never
     replaced. It fails if snapshots of several clusters match.
-  - O(state=listed) returns all snapshots, or those that contain O(indices).
+  - O(operation=list) returns all snapshots, or those that contain O(indices).
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
 attributes:
@@ -32,10 +32,10 @@ attributes:
     support: none
     description: Snapshots have no diff.
 options:
-  state:
+  operation:
     description: The operation to perform.
     type: str
-    choices: [made, begun, vacant, verified, restored, listed]
+    choices: [backup, initial_backup, assert_empty, verify, restore, list]
     required: true
   repositories:
     description: Names of the repositories.
@@ -43,13 +43,13 @@ options:
     elements: str
     default: []
   directories:
-    description: With O(state=vacant), the directories of the shared file system repositories.
+    description: With O(operation=assert_empty), the directories of the shared file system repositories.
     type: list
     elements: str
     default: []
-  give_up:
+  confirm_data_loss:
     description:
-      - With O(state=vacant), the snapshots of previous clusters that may be abandoned to bootstrap a new one. Use the
+      - With O(operation=assert_empty), the snapshots of previous clusters that may be abandoned to bootstrap a new one. Use the
         names from the error message.
     type: list
     elements: str
@@ -70,21 +70,21 @@ options:
     elements: str
     default: []
   cluster:
-    description: With O(state=restored), the UUID of the cluster whose snapshot is restored, or V(current).
+    description: With O(operation=restore), the UUID of the cluster whose snapshot is restored, or V(current).
     type: str
     default: ''
   global_state:
     description:
-      - With O(state=restored), whether users, roles, API keys, templates, policies and settings are restored too.
+      - With O(operation=restore), whether users, roles, API keys, templates, policies and settings are restored too.
       - V(auto) restores them only in a full restore of another cluster's snapshot onto a cluster without indices or
         API keys.
       - Existing users and roles keep their current passwords and privileges.
     type: str
     choices: [auto, always, never]
     default: auto
-  copy:
+  snapshot:
     description:
-      - With O(state=restored), a snapshot name, or a time such as V(2026-11-21T10:00:00Z) to select the latest snapshot
+      - With O(operation=restore), a snapshot name, or a time such as V(2026-11-21T10:00:00Z) to select the latest snapshot
         before it. Empty selects the latest snapshot.
     type: str
     default: ''
@@ -96,17 +96,17 @@ options:
     elements: str
     default: []
   prefix:
-    description: With O(state=restored), a prefix for the restored names, to restore alongside existing indices.
+    description: With O(operation=restore), a prefix for the restored names, to restore alongside existing indices.
     type: str
     default: ''
 """
 
 EXAMPLES = r"""
 - name: Restore yesterday's orders alongside the current index
-  holdfast.platform.elasticsearch_copies:
-    state: restored
+  holdfast.platform.elasticsearch_snapshot:
+    operation: restore
     repositories: [shared]
-    copy: '2026-11-21T10:00:00Z'
+    snapshot: '2026-11-21T10:00:00Z'
     indices: [orders-2026]
     prefix: restored-
     members: {data-a1: "https://10.77.1.11:9200"}
@@ -119,42 +119,42 @@ RETURN = r"""
 repositories:
   description: The result for each repository, with C(id), C(time), C(seconds), C(bytes) and C(error).
   type: dict
-  returned: with O(state=made) and O(state=begun)
+  returned: with O(operation=backup) and O(operation=initial_backup)
 chosen:
   description: The selected snapshot, with C(repository), C(id) and C(time) (a Unix timestamp).
   type: dict
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 names:
   description: The restored indices and data streams, by their names in the snapshot.
   type: list
   elements: str
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 left:
   description: The indices and data streams that were skipped because they already exist.
   type: list
   elements: str
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 cluster:
   description: The UUID of the cluster that took the snapshot.
   type: str
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 documents:
   description: The number of documents in the restored indices; 0 in check mode.
   type: int
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 global_state:
   description: Whether the global state was restored.
   type: bool
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 recovered:
   description: Whether the cluster now has all indices of another cluster's snapshot, and so continues that cluster.
   type: bool
-  returned: with O(state=restored)
+  returned: with O(operation=restore)
 snapshots:
   description: One line for each snapshot, newest first.
   type: list
   elements: str
-  returned: with O(state=listed)
+  returned: with O(operation=list)
 """
 
 import time
@@ -223,7 +223,9 @@ def take_initial_backup(
 
 def assert_empty(module: AnsibleModule, _client: elasticsearch.Client, _settings: snapshots.Settings) -> dict[str, Any]:
     """Fail if snapshots of a previous cluster exist and the data loss is not confirmed."""
-    if problems := unconfirmed(bootstrap.previous_clusters(module.params["directories"]), module.params["give_up"]):
+    if problems := unconfirmed(
+        bootstrap.previous_clusters(module.params["directories"]), module.params["confirm_data_loss"]
+    ):
         raise Failed(f"refusing to bootstrap elasticsearch: {'; and '.join(problems)}")
     return {"changed": False}
 
@@ -267,7 +269,7 @@ def restore_snapshot(
     request = restore.RestoreRequest(params["indices"], params["prefix"], params["global_state"])
     available, cluster = _load(module, client, settings), restore.inspect(client)
     snapshot = catalog.choose(
-        available, cluster.uuid, target=params["copy"], cluster=params["cluster"], patterns=request.names
+        available, cluster.uuid, target=params["snapshot"], cluster=params["cluster"], patterns=request.names
     )
     planned = restore.plan(request, snapshot, cluster)
     skipped = [name for name in planned.left if catalog.is_data(name) and not catalog.matches(name, catalog.TELEMETRY)]
@@ -294,12 +296,12 @@ def restore_snapshot(
 
 
 OPERATIONS = {
-    "made": take_backup,
-    "begun": take_initial_backup,
-    "vacant": assert_empty,
-    "verified": verify,
-    "restored": restore_snapshot,
-    "listed": show,
+    "backup": take_backup,
+    "initial_backup": take_initial_backup,
+    "assert_empty": assert_empty,
+    "verify": verify,
+    "restore": restore_snapshot,
+    "list": show,
 }
 
 
@@ -307,16 +309,16 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **elasticsearch.ACCESS,
-            "state": {"type": "str", "choices": list(OPERATIONS), "required": True},
+            "operation": {"type": "str", "choices": list(OPERATIONS), "required": True},
             "repositories": {"type": "list", "elements": "str", "default": []},
             "directories": {"type": "list", "elements": "str", "default": []},
-            "give_up": {"type": "list", "elements": "str", "default": []},
+            "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
             "every": {"type": "int", "default": 3600},
             "keep": {"type": "dict", "default": {}},
             "exclude": {"type": "list", "elements": "str", "default": []},
             "cluster": {"type": "str", "default": ""},
             "global_state": {"type": "str", "choices": ["auto", "always", "never"], "default": "auto"},
-            "copy": {"type": "str", "default": ""},
+            "snapshot": {"type": "str", "default": ""},
             "indices": {"type": "list", "elements": "str", "default": []},
             "prefix": {"type": "str", "default": ""},
         },
@@ -325,7 +327,7 @@ def main() -> None:
     params = module.params
     settings = snapshots.Settings(params["repositories"], params["every"], params["keep"], params["exclude"])
     try:
-        module.exit_json(**OPERATIONS[params["state"]](module, elasticsearch.create_client(params), settings))
+        module.exit_json(**OPERATIONS[params["operation"]](module, elasticsearch.create_client(params), settings))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=f"elasticsearch snapshots: {error}")
 

@@ -3,7 +3,7 @@
 - name: Export the controller's metrics to Prometheus
   holdfast.platform.bundle:
     name: figures
-    root: "{{ role_path }}/figures"
+    root: "{{ role_path }}/site_metrics"
     defaults: {effect: none}
   changed_when: false
   ignore_unreachable: true

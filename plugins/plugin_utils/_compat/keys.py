@@ -1,0 +1,43 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Translate deprecated keys in mappings, and deprecated options and values in module arguments."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.alerts import successors
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import OPTIONS, VALUES
+
+
+def rename_keys(data: Any, renames: Mapping[str, str]) -> Any:
+    """Return `data` with the current keys. `list.old` renames a key in each item of a list.
+
+    Data of another shape is returned unchanged, and so is a deprecated key that stands beside its successor:
+    validation reports both.
+    """
+    if not isinstance(data, Mapping):
+        return data
+    renamed = {}
+    for key, value in data.items():
+        nested = {old.partition(".")[2]: new for old, new in renames.items() if old.startswith(f"{key}.")}
+        successor = renames.get(key, key)
+        items = [rename_keys(item, nested) for item in value] if nested and isinstance(value, list) else value
+        renamed[key if successor in data else successor] = items
+    return renamed
+
+
+def module_arguments(module: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a module's arguments with the current option names and values."""
+    current: dict[str, Any] = rename_keys(arguments, OPTIONS.get(module, {}))
+    for option, values in VALUES.get(module, {}).items():
+        if isinstance(current.get(option), str):
+            current[option] = values.get(current[option], current[option])
+    labels = current.get("labels")
+    if module == "silence" and isinstance(labels, Mapping) and "alertname" in labels:
+        names = labels["alertname"] if isinstance(labels["alertname"], list) else [labels["alertname"]]
+        if added := [new for name in names for new in successors(str(name))]:
+            current["labels"] = {**labels, "alertname": [*names, *added]}
+    return current
