@@ -15,7 +15,7 @@ artifacts:
       url: https://dl.k8s.io/v{version}/bin/linux/{architecture}/{program}
       checksum: https://dl.k8s.io/v{version}/bin/linux/{architecture}/{program}.sha256
     build:
-      programs:
+      binaries:
         kubeadm: k8s.io/kubernetes/cmd/kubeadm
         kubelet: k8s.io/kubernetes/cmd/kubelet
         kubectl: k8s.io/kubernetes/cmd/kubectl
@@ -93,7 +93,7 @@ artifacts:
       checksum: https://github.com/etcd-io/etcd/releases/download/v{version}/SHA256SUMS
       member: etcd-v{version}-linux-{architecture}/{program}
     build:
-      programs:
+      binaries:
         etcd: go.etcd.io/etcd/server/v3
         etcdctl: go.etcd.io/etcd/etcdctl/v3
         etcdutl: go.etcd.io/etcd/etcdutl/v3
@@ -106,7 +106,7 @@ artifacts:
     images:
       etcd:
         reference: registry.k8s.io/etcd:{version}-0
-        programs: [etcd, etcdctl, etcdutl]
+        binaries: [etcd, etcdctl, etcdutl]
 
   containerd:
     version: 2.4.2
@@ -116,7 +116,7 @@ artifacts:
       checksum: https://github.com/containerd/containerd/releases/download/v{version}/containerd-{version}-linux-{architecture}.tar.gz.sha256sum
       member: bin/{program}
     build:
-      programs:
+      binaries:
         containerd: github.com/containerd/containerd/v2/cmd/containerd
         containerd-shim-runc-v2: github.com/containerd/containerd/v2/cmd/containerd-shim-runc-v2
         ctr: github.com/containerd/containerd/v2/cmd/ctr
@@ -135,7 +135,7 @@ artifacts:
       checksum: https://github.com/containernetworking/plugins/releases/download/v{version}/cni-plugins-linux-{architecture}-v{version}.tgz.sha256
       member: ./{program}
     build:
-      programs:
+      binaries:
         bandwidth: github.com/containernetworking/plugins/plugins/meta/bandwidth
         bridge: github.com/containernetworking/plugins/plugins/main/bridge
         dhcp: github.com/containernetworking/plugins/plugins/ipam/dhcp
@@ -164,7 +164,7 @@ artifacts:
   coredns:
     version: 1.14.2
     build:
-      programs:
+      binaries:
         coredns: github.com/coredns/coredns
       modules:
         github.com/coredns/coredns: v{version}
@@ -174,7 +174,7 @@ artifacts:
   flannel:
     version: 0.28.4
     build:
-      programs:
+      binaries:
         flanneld: github.com/flannel-io/flannel
       modules:
         github.com/flannel-io/flannel: v{version}
@@ -188,7 +188,7 @@ artifacts:
     images:
       flannel:
         reference: ghcr.io/flannel-io/flannel:v{version}
-        programs: [flanneld]
+        binaries: [flanneld]
         packages: [conntrack, ipset, iptables, nftables]
         links: *iptables
 
@@ -196,7 +196,7 @@ artifacts:
   kube-network-policies:
     version: 0.8.0
     build:
-      programs:
+      binaries:
         netpol: sigs.k8s.io/kube-network-policies/cmd
       modules:
         sigs.k8s.io/kube-network-policies: v{version}
@@ -210,12 +210,12 @@ artifacts:
     images:
       kube-network-policies:
         reference: registry.k8s.io/networking/kube-network-policies:v{version}
-        programs: [netpol]
+        binaries: [netpol]
 
   metrics-server:
     version: 0.9.0
     build:
-      programs:
+      binaries:
         metrics-server: sigs.k8s.io/metrics-server/cmd/metrics-server
       modules:
         sigs.k8s.io/metrics-server: v{version}
@@ -229,7 +229,7 @@ artifacts:
   pause:
     version: 3.10.2
     build:
-      programs:
+      binaries:
         pause: ./programs/pause
       sha256:
         amd64: f354b71276ba1b7f753a860b6bcdd5c19bf835ac788ae1e8239cf8d7f79cbf72
@@ -242,7 +242,7 @@ artifacts:
     version: 0.165.0
     install: [holdfast-collector]
     build:
-      programs:
+      binaries:
         holdfast-collector: ./programs/collector
       stamps:
         main.version: "{version}"
@@ -258,7 +258,7 @@ artifacts:
       checksum: https://releases.hashicorp.com/consul/{version}/consul_{version}_SHA256SUMS
       member: "{program}"
     build:
-      programs:
+      binaries:
         consul: github.com/hashicorp/consul
       modules:
         github.com/hashicorp/consul: v{version}
@@ -272,7 +272,7 @@ artifacts:
       checksum: https://github.com/jaegertracing/jaeger/releases/download/v{version}/jaeger-{version}.sha256sum.txt
       member: jaeger-{version}-linux-{architecture}/jaeger
     build:
-      programs:
+      binaries:
         jaeger: github.com/jaegertracing/jaeger/cmd/jaeger
       modules:
         github.com/jaegertracing/jaeger: v1.75.0

@@ -18,6 +18,7 @@ plugin_routing:
   modules:
     elasticsearch_copies: {redirect: holdfast.platform.elasticsearch_snapshot}
     postgresql_founding: {redirect: holdfast.platform.postgresql_bootstrap_check}
+    artifact: {action_plugin: holdfast.platform.deprecated_arguments}
     assess: {action_plugin: holdfast.platform.deprecated_arguments}
     consul_member: {action_plugin: holdfast.platform.deprecated_arguments}
     consul_restore: {action_plugin: holdfast.platform.deprecated_arguments}
@@ -38,6 +39,7 @@ plugin_routing:
     postgresql_backup: {action_plugin: holdfast.platform.deprecated_arguments}
     postgresql_backup_health: {action_plugin: holdfast.platform.deprecated_arguments}
     postgresql_bootstrap_check: {action_plugin: holdfast.platform.deprecated_arguments}
+    postgresql_drill: {action_plugin: holdfast.platform.deprecated_arguments}
     postgresql_health: {action_plugin: holdfast.platform.deprecated_arguments}
     postgresql_restore: {action_plugin: holdfast.platform.deprecated_arguments}
     rabbitmq_member: {action_plugin: holdfast.platform.deprecated_arguments}

@@ -11,7 +11,10 @@ from ansible.module_utils.common.validation import check_type_list
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DATA_LOSS_VARIABLE
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import (
+    DATA_LOSS_VARIABLE,
+    RESULTS,
+)
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import module_arguments
 
 
@@ -21,10 +24,11 @@ class ActionModule(ActionBase):
     _supports_async = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Run the wrapped action with the translated arguments."""
+        """Run the wrapped action with the translated arguments, and add the deprecated return values."""
         name = self._task.resolved_action
+        module = name.rpartition(".")[2]
         task = self._task.copy()
-        task.args = module_arguments(name.rpartition(".")[2], self._task.args)
+        task.args = module_arguments(module, self._task.args)
         # A task passes the variable of its own release, and the operator may have set the other one.
         other = data_loss.VARIABLE if "give_up" in self._task.args else DATA_LOSS_VARIABLE
         if "confirm_data_loss" in task.args and task_vars and other in task_vars:
@@ -41,4 +45,4 @@ class ActionModule(ActionBase):
             shared_loader_obj=self._shared_loader_obj,
         )
         result: dict[str, Any] = action.run(tmp, task_vars)
-        return result
+        return result | {old: result[new] for old, new in RESULTS.get(module, {}).items() if new in result}

@@ -79,7 +79,7 @@ EXAMPLES = r"""
     names: [containerd, cni-plugins, kubernetes]
     images: [pause, kube-proxy]
     hold: {kubernetes: /etc/kubernetes/kubelet.conf}
-  register: programs
+  register: installed
 
 - name: Install etcd from the site's web server
   holdfast.platform.artifact:
@@ -88,7 +88,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-programs:
+binaries:
   description: Active binaries that changed, or would change in check mode.
   type: list
   elements: str
@@ -165,7 +165,7 @@ def main() -> None:
         changed=bool(changed) or any(step.fetch for step in steps),
         ask=to_upload,
         places={step.wanted.name: str(step.target) for step in steps},
-        programs=[] if to_upload and not module.check_mode else versions.changed_binaries(changed),
+        binaries=[] if to_upload and not module.check_mode else versions.changed_binaries(changed),
         missing=[step.wanted.name for step in steps if step.fetch],
         held=held,
         missing_images=[image.reference for image in missing_images],

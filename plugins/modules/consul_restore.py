@@ -69,7 +69,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-figures:
+statistics:
   description: Statistics from the backup's manifest, such as C(index) and C(keys).
   type: dict
   returned: with O(state=prepared)
@@ -171,7 +171,7 @@ def main() -> None:
                     refuse_ambiguity(settings)
                 manifest = restic.fetch(settings, backup, directory)
                 run(["/usr/local/bin/consul", "snapshot", "inspect", str(directory / SNAPSHOT)])
-                module.exit_json(changed=False, figures=manifest["figures"])
+                module.exit_json(changed=False, statistics=manifest["figures"])
             if module.check_mode:
                 module.exit_json(changed=True, aside=str(previous_state), counts=dict.fromkeys(COUNTS, 0), sessions=0)
             module.exit_json(

@@ -96,7 +96,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-figures:
+statistics:
   description: Statistics from the backup's manifest, such as C(revision), C(keys) and C(bytes).
   type: dict
   returned: with O(state=prepared)
@@ -149,7 +149,7 @@ class Restore:
         manifest = restic.fetch(self.settings, self.copy, self.place)
         if not self.dry:
             rules.prepare(self.plan, self.place / SNAPSHOT, self.given["owner"])
-        return {"figures": manifest["figures"]}
+        return {"statistics": manifest["figures"]}
 
     def swapped(self) -> dict[str, Any]:
         if not self.dry:

@@ -56,7 +56,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-figures:
+statistics:
   description:
     - The numbers of C(objects), C(secrets) and C(kinds) that were read, and C(rpo_seconds), the age of the backup.
     - The durations C(fetch_seconds), C(recover_seconds) (until the API was ready) and C(verify_seconds).
@@ -98,7 +98,7 @@ def main() -> None:
     except (Failed, OSError, restic.BackupError) as error:
         module.fail_json(msg=str(error))
     results.update(fetch_seconds=round(fetch_seconds, 1), rpo_seconds=round(time.time() - backup.time, 1))
-    module.exit_json(changed=False, figures=results)
+    module.exit_json(changed=False, statistics=results)
 
 
 if __name__ == "__main__":

@@ -78,7 +78,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-figures:
+statistics:
   description: Statistics from the backup's manifest, such as C(revision), C(keys) and C(bytes).
   type: dict
   returned: with O(state=prepared)
@@ -143,7 +143,7 @@ class Restore:
             etcd_restore.prepare(
                 self.plan, self.place / SNAPSHOT, "root", lambda: kube_restore.preflight_problems(keys)
             )
-        return {"figures": manifest["figures"]}
+        return {"statistics": manifest["figures"]}
 
     def closed(self) -> dict[str, Any]:
         if not self.dry:

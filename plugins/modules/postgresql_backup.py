@@ -50,7 +50,7 @@ leader:
   description: Whether this member is the leader.
   type: bool
   returned: not in check mode
-figures:
+statistics:
   description: Latest label, duration in seconds, database and backup size in bytes, and successful and failed stores.
   type: dict
   returned: on the leader, when a backup was taken
@@ -121,7 +121,7 @@ def main() -> None:
         module.fail_json(msg="postgresql backup: the backup failed in every store: " + "; ".join(errors), leader=True)
     for reason in errors:
         module.warn(f"postgresql backup: this store has no new backup: {reason}")
-    module.exit_json(changed=True, leader=True, figures=metrics)
+    module.exit_json(changed=True, leader=True, statistics=metrics)
 
 
 if __name__ == "__main__":

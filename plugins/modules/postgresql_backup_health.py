@@ -72,9 +72,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 REPORT = ["runuser", "-u", "postgres", "--", "/usr/local/lib/holdfast/pgbackrest_postgresql.py", "report"]
 
 
-def wait_for_report(patience: int) -> dict[str, Any]:
+def wait_for_report(timeout: int) -> dict[str, Any]:
     """Return the report, after waiting for a new cluster's initial backup. Raises Failed or ValueError."""
-    deadline = time.monotonic() + patience
+    deadline = time.monotonic() + timeout
     while True:
         report: dict[str, Any] = json.loads(run(REPORT, timeout=300).out)
         if not report["leader"] or not rules.awaits_initial_backup(report) or time.monotonic() > deadline:

@@ -72,7 +72,7 @@ begin:
   description: Start time as a Unix timestamp.
   type: float
   returned: success
-figures:
+statistics:
   description:
     - For V(restored), the backup with its repository and size, the recovery point, the age in seconds of the latest
       recovered commit (C(rpo)), and the restore and recovery durations in seconds.
@@ -110,20 +110,20 @@ def main() -> None:
     )
     params, start = module.params, time.time()
     if module.check_mode:
-        module.exit_json(changed=params["state"] != "verified", figures={}, begin=start)
+        module.exit_json(changed=params["state"] != "verified", statistics={}, begin=start)
     driver.require(module)
     with driver.report_errors(module), restore_lock("postgresql"):
         drill.refuse_member(params)
         if params["state"] == "absent":
-            module.exit_json(changed=drill.remove(params), figures={}, begin=start)
+            module.exit_json(changed=drill.remove(params), statistics={}, begin=start)
         if params["state"] == "restored":
-            module.exit_json(changed=True, figures=drill.restore(params), begin=start)
+            module.exit_json(changed=True, statistics=drill.restore(params), begin=start)
         metrics, problems = drill.verify(params)
     if problems:
         module.fail_json(
-            msg="postgresql: the restored backup failed verification: " + "; ".join(problems), figures=metrics
+            msg="postgresql: the restored backup failed verification: " + "; ".join(problems), statistics=metrics
         )
-    module.exit_json(changed=False, figures=metrics, begin=start)
+    module.exit_json(changed=False, statistics=metrics, begin=start)
 
 
 if __name__ == "__main__":

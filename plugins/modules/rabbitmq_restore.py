@@ -65,7 +65,7 @@ omitted:
   type: list
   elements: str
   returned: always
-figures:
+statistics:
   description: Statistics from the backup manifest, such as C(vhosts), C(users) and C(queues).
   type: dict
   returned: always
@@ -118,7 +118,9 @@ def restore(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     directory = settings.home / "restore" / backup.id
     manifest = restic.fetch(settings, backup, directory)
     definitions = json.loads((directory / DEFINITIONS).read_text(encoding="utf-8"))
-    return recreate(rabbitmq.client(given), given["name"], definitions, check=check) | {"figures": manifest["figures"]}
+    return recreate(rabbitmq.client(given), given["name"], definitions, check=check) | {
+        "statistics": manifest["figures"]
+    }
 
 
 def main() -> None:

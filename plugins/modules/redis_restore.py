@@ -129,7 +129,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-figures:
+statistics:
   description: The summary from the backup's manifest.
   type: dict
   returned: state is planned, or prepared with O(file)
@@ -204,7 +204,7 @@ def plan_restore(params: dict[str, Any]) -> dict[str, Any]:
             }
             for name, address in params["members"].items()
         }
-    return {"figures": summary, "plan": plan, "leaders": sorted(name for name in plan if plan[name]["file"])}
+    return {"statistics": summary, "plan": plan, "leaders": sorted(name for name in plan if plan[name]["file"])}
 
 
 def stage_data(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
@@ -221,7 +221,7 @@ def stage_data(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
         ):
             return no_space  # a full disk would stop the running member
         try:
-            result["figures"] = restic.fetch(settings, backup, download_dir, params["file"])["figures"]
+            result["statistics"] = restic.fetch(settings, backup, download_dir, params["file"])["figures"]
         except restic.BackupError as error:
             return [str(error)]
         result["count"] = snapshot.parse_key_count(run(["redis-check-rdb", str(download_dir / params["file"])]).out)

@@ -88,7 +88,7 @@ bytes:
   description: Size of the backup in bytes.
   type: int
   returned: with O(operation=backup) and O(operation=initial_backup)
-figures:
+statistics:
   description: Statistics that the service reports about the backup.
   type: dict
   returned: with O(operation=backup) and O(operation=initial_backup)
@@ -123,7 +123,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.bootstr
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-EMPTY_RESULT: dict[str, Any] = {"repositories": {}, "bytes": 0, "figures": {}}
+EMPTY_RESULT: dict[str, Any] = {"repositories": {}, "bytes": 0, "statistics": {}}
 
 
 def take_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
@@ -140,7 +140,7 @@ def take_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, An
     for error in errors:
         module.warn(f"the initial backup of {settings.service} failed for {error}")
     statistics = report["manifest"]["figures"]
-    return {"changed": True, "repositories": report["repositories"], "bytes": report["bytes"], "figures": statistics}
+    return {"changed": True, "repositories": report["repositories"], "bytes": report["bytes"], "statistics": statistics}
 
 
 def take_initial_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:

@@ -55,7 +55,7 @@ class ArtifactSpec:
 
     name: str
     version: str
-    programs: Sequence[str]
+    binaries: Sequence[str]
     directory: Path
     offers: Mapping[str, Sequence[Offer]]
 
@@ -64,7 +64,7 @@ class ArtifactSpec:
         """Parse an entry of the controller's payload."""
         offers = {name: [Offer(**offer) for offer in candidates] for name, candidates in entry["offers"].items()}
         directory = Path(entry["directory"])
-        return cls(entry["name"], entry["version"], entry["programs"], directory, offers)
+        return cls(entry["name"], entry["version"], entry["binaries"], directory, offers)
 
 
 @dataclass(frozen=True)
@@ -155,11 +155,11 @@ class Host:
             offer=offer,
             fetch=local is None,
             before=before,
-            link=[name for name in wanted.programs if not self._is_managed_link(wanted, wanted.directory / name)],
+            link=[name for name in wanted.binaries if not self._is_managed_link(wanted, wanted.directory / name)],
             unlink=[
                 wanted.directory / name
                 for name in old
-                if name not in wanted.programs and self._is_managed_link(wanted, wanted.directory / name)
+                if name not in wanted.binaries and self._is_managed_link(wanted, wanted.directory / name)
             ],
         )
 
@@ -182,10 +182,10 @@ class Host:
 
     def _is_complete(self, place: Path, wanted: ArtifactSpec) -> bool:
         """Return whether a version exists and its binaries have the recorded sizes. Checksums would take seconds."""
-        programs = _read_record(place)["programs"]
+        binaries = _read_record(place)["programs"]
         try:
-            return set(programs) == set(wanted.programs) and all(
-                (place / name).stat().st_size == metadata["size"] for name, metadata in programs.items()
+            return set(binaries) == set(wanted.binaries) and all(
+                (place / name).stat().st_size == metadata["size"] for name, metadata in binaries.items()
             )
         except OSError:
             return False
@@ -233,13 +233,13 @@ class Host:
             location = self.files.get(step.offer.sha256) or step.offer.url
             try:
                 with open_archive(location) as source:
-                    programs, actual = _unpack(source, staging)
+                    binaries, actual = _unpack(source, staging)
             except (OSError, tarfile.TarError, EOFError) as error:
                 raise Failed(f"{title}: {location}: {error}") from error
             if actual != step.offer.sha256:
                 raise Failed(f"{title}: {location} is corrupt: its checksum is {actual}, expected {step.offer.sha256}")
-            self._verify_binaries(title, location, staging, programs, step.wanted)
-            record = {"name": step.wanted.name, "version": step.wanted.version, "programs": programs}
+            self._verify_binaries(title, location, staging, binaries, step.wanted)
+            record = {"name": step.wanted.name, "version": step.wanted.version, "programs": binaries}
             (staging / RECORD).write_text(json.dumps(record, sort_keys=True), encoding="utf-8")
             for file in staging.iterdir():
                 with file.open("rb") as handle:
@@ -253,13 +253,13 @@ class Host:
                 shutil.rmtree(leftover)
 
     def _verify_binaries(
-        self, title: str, location: str, staging: Path, programs: Mapping[str, Any], wanted: ArtifactSpec
+        self, title: str, location: str, staging: Path, binaries: Mapping[str, Any], wanted: ArtifactSpec
     ) -> None:
-        if set(programs) != set(wanted.programs):
+        if set(binaries) != set(wanted.binaries):
             raise Failed(
-                f"{title}: {location} contains {', '.join(sorted(programs))}, expected {', '.join(wanted.programs)}"
+                f"{title}: {location} contains {', '.join(sorted(binaries))}, expected {', '.join(wanted.binaries)}"
             )
-        for name in wanted.programs:
+        for name in wanted.binaries:
             actual = elf.architecture(staging / name)
             if actual != self.architecture:
                 raise Failed(f"{title}: {name} in {location} is built for {actual}, expected {self.architecture}")
@@ -289,7 +289,7 @@ def changed_binaries(steps: Sequence[Step]) -> list[str]:
     changed = []
     for step in steps:
         old = _read_record(step.target.parent / step.before)["programs"] if step.before else {}
-        new = _read_record(step.target)["programs"] or dict.fromkeys(step.wanted.programs)  # check mode: not known yet
+        new = _read_record(step.target)["programs"] or dict.fromkeys(step.wanted.binaries)  # check mode: not known yet
         changed += [name for name, metadata in new.items() if metadata is None or metadata != old.get(name)]
     return sorted(changed)
 
@@ -337,7 +337,7 @@ class _HashingReader:
 
 def _unpack(source: IO[bytes], target: Path) -> tuple[dict[str, dict[str, Any]], str]:
     """Extract an archive's binaries into a directory. Return {name: {sha256, size}} and the archive's checksum."""
-    stream, programs = _HashingReader(source), {}
+    stream, binaries = _HashingReader(source), {}
     with tarfile.open(fileobj=stream, mode="r|") as archive:  # type: ignore[call-overload]
         for entry in archive:
             content = archive.extractfile(entry)
@@ -350,7 +350,7 @@ def _unpack(source: IO[bytes], target: Path) -> tuple[dict[str, dict[str, Any]],
                     size += len(block)
                     output.write(block)
             (target / entry.name).chmod(0o755)
-            programs[entry.name] = {"sha256": digest.hexdigest(), "size": size}
+            binaries[entry.name] = {"sha256": digest.hexdigest(), "size": size}
     while stream.read():
         pass
-    return programs, stream.digest.hexdigest()
+    return binaries, stream.digest.hexdigest()

@@ -163,7 +163,7 @@ def acquire_lock(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -
             foreign_since = None
         elif foreign_since is None:
             foreign_since = clock.now()
-        elif clock.now() - foreign_since > lock.patience:
+        elif clock.now() - foreign_since > lock.wait_timeout:
             raise Refused(name, [f"another controller is active: {holder}"])
         clock.sleep(1)
 

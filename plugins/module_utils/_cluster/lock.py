@@ -55,14 +55,14 @@ class Holder:
 class Lock:
     """The lock of one cluster.
 
-    client connects to etcd; keeper is the client of the thread that renews the lease. prefix ends with `/`. patience is
+    client connects to etcd; keeper is the client of the thread that renews the lease. prefix ends with `/`. wait_timeout is
     the timeout in seconds for another controller's lock, and is longer than a dead controller can hold it.
     """
 
     def __init__(self, client: Client, keeper: Client, prefix: str, controller: str, host: str) -> None:
         """Store the etcd clients and the identity of the requester."""
         self.client, self.keeper, self.prefix = client, keeper, prefix
-        self.patience: float = LEASE_TTL + 10
+        self.wait_timeout: float = LEASE_TTL + 10
         self.me = Holder(controller, host, os.getpid(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         self._lease = ""
         self._end = threading.Event()
@@ -253,7 +253,7 @@ class Unlocked(Lock):
 
     def __init__(self) -> None:
         """Initialize without an etcd client."""
-        self.patience = 0
+        self.wait_timeout = 0
 
     def __exit__(self, *_: object) -> None:
         """Do nothing: there is no lock to release."""

@@ -136,16 +136,16 @@ class Client:
         self,
         path: str,
         *,
-        patience: float = 0,
+        retry_for: float = 0,
         timeout: float = REQUEST_TIMEOUT,
         sleep: Callable[[float], None] = time.sleep,
     ) -> tuple[str, Any]:
         """Send a GET request to each member in turn; return the first member that responds, and its response.
 
-        patience: seconds to keep retrying an unresponsive cluster, after which UnavailableError is raised. timeout:
+        retry_for: seconds to keep retrying an unresponsive cluster, after which UnavailableError is raised. timeout:
         seconds for each request.
         """
-        deadline = time.monotonic() + patience
+        deadline = time.monotonic() + retry_for
         while True:
             errors: list[UnreachableError | FailedError] = []
             for url in self.urls:

@@ -124,13 +124,13 @@ def serving(member_views: Mapping[str, View | str]) -> list[str]:
 
 
 def read(
-    asked: Client, endpoint: str, patience: float = ELECTION_TIMEOUT, body: object = None, method: str = "GET"
+    asked: Client, endpoint: str, retry_for: float = ELECTION_TIMEOUT, body: object = None, method: str = "GET"
 ) -> Any:
     """Query the members in turn until one responds. Raises Refused, or Failed after the timeout (in seconds).
 
     method: must be idempotent, because the request may be repeated.
     """
-    deadline = time.monotonic() + patience
+    deadline = time.monotonic() + retry_for
     while True:
         errors = []
         for member in asked.members:
@@ -156,10 +156,10 @@ def write(asked: Client, endpoint: str, method: str, body: object = None) -> Non
 
 
 def write_with_retry(
-    asked: Client, where: str, method: str, body: object = None, patience: float = ELECTION_TIMEOUT
+    asked: Client, where: str, method: str, body: object = None, retry_for: float = ELECTION_TIMEOUT
 ) -> None:
     """Retry an idempotent write request until it succeeds. Raises Failed after the timeout."""
-    deadline = time.monotonic() + patience
+    deadline = time.monotonic() + retry_for
     while True:
         try:
             return write(asked, where, method, body)

@@ -90,14 +90,14 @@ class ApiKeyClient(Client):
 
 
 def get_key_info(
-    members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float = 0
+    members: Mapping[str, str], ca: str, key: Mapping[str, str], retry_for: float = 0
 ) -> dict[str, Any] | None:
     """Authenticate with a key and return its own details, which any key may read; None if the key is rejected.
 
     Raises Failed if no member responds within the timeout (in seconds).
     """
     try:
-        said: dict[str, Any] = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", patience)[
+        said: dict[str, Any] = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", retry_for)[
             "api_keys"
         ][0]
     except Refused as error:
@@ -116,12 +116,12 @@ class Keys:
         given: the keys' `name`, `role_descriptors` and `expiration` (empty for no expiry). check: change nothing.
         """
         self.client, self.file, self.given, self.check = client, file, given, check
-        self.patience = 0 if check else ELECTION_TIMEOUT
+        self.retry_for = 0 if check else ELECTION_TIMEOUT
 
     def _request(self, method: str, suffix: str = "", body: object = None) -> Any:
         """Send a request to the members in turn; it must be safe to repeat. Raises Failed."""
         try:
-            return read(self.client, f"{API_KEY_PATH}{suffix}", self.patience, body, method)
+            return read(self.client, f"{API_KEY_PATH}{suffix}", self.retry_for, body, method)
         except Refused as error:
             if error.status == HTTPStatus.FORBIDDEN:
                 raise Refused(
@@ -169,7 +169,7 @@ class Keys:
             raise
         if key is None or not is_reusable(key, self.given, time.time()):
             return None
-        if not get_key_info(self.client.members, self.client.ca, held, self.patience):  # the file was modified
+        if not get_key_info(self.client.members, self.client.ca, held, self.retry_for):  # the file was modified
             return None
         if self.check:
             return stored_metadata(key) != declared_metadata(self.given)

@@ -125,10 +125,10 @@ class Client:
         access: Access,
         timeout: float = 30,
         sleep: Callable[[float], None] = time.sleep,
-        patience: float = RETRY_TIMEOUT,
+        retry_for: float = RETRY_TIMEOUT,
     ) -> None:
-        """Set up the client without connecting. timeout: seconds per response; patience: seconds to keep retrying."""
-        self.access, self.timeout, self._sleep, self.patience = access, timeout, sleep, patience
+        """Set up the client without connecting. timeout: seconds per response; retry_for: seconds to keep retrying."""
+        self.access, self.timeout, self._sleep, self.retry_for = access, timeout, sleep, retry_for
         url = urllib.parse.urlsplit(access.server)
         self._host, self._port = url.hostname or "", url.port or 443
         self._context = tls_context(access)
@@ -193,7 +193,7 @@ class Client:
 
     def _send_with_retry(self, method: str, url: str, body: object | None, content_type: str) -> bytes:
         data = None if body is None else json.dumps(body).encode()
-        deadline, pause, ready = time.monotonic() + self.patience, 0.2, False
+        deadline, pause, ready = time.monotonic() + self.retry_for, 0.2, False
 
         def timed_out() -> bool:
             return time.monotonic() >= deadline

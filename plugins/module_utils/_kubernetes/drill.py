@@ -109,7 +109,7 @@ def start_from_backup(snapshot: Path, encryption: Path, seconds: float) -> Clien
     if reason:
         logs = "\n".join(last_log_lines(unit, 5) for unit in _UNITS)
         raise Failed(f"the drill's API server is not ready after {seconds:g} s: {reason}\n{logs}")
-    return Client(replace(member.admin_client().access, server=server), patience=3)
+    return Client(replace(member.admin_client().access, server=server), retry_for=3)
 
 
 def list_objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Object]]:

@@ -57,7 +57,7 @@ def _query_versions(client: Client, servers: Sequence[str]) -> kube_version.Clus
     nodes = list(client.items("/api/v1/nodes"))
     versions, removed = {}, {}
     for url in servers:
-        server = Client(replace(client.access, server=url), timeout=10, patience=5)
+        server = Client(replace(client.access, server=url), timeout=10, retry_for=5)
         try:
             versions[url] = str(server.request("GET", "/version")["gitVersion"])
             removed.update(kube_version.removed_apis(server.text("/metrics")))

@@ -83,7 +83,7 @@ def format_streams(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]
 def _request(asked: rest.Client, endpoint: str, **options: object) -> Any:
     """Query the members in turn until one responds. Raises Failed."""
     try:
-        return asked.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", patience=10, timeout=60)[1]["data"][
+        return asked.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", retry_for=10, timeout=60)[1]["data"][
             "result"
         ]
     except rest.UnavailableError as error:

@@ -36,7 +36,7 @@ class Ring:
 
     def _read(self) -> tuple[str, dict[str, str]]:
         try:
-            url, page = self.client.first("/ring", patience=10)
+            url, page = self.client.first("/ring", retry_for=10)
         except rest.UnavailableError as error:
             raise Failed(f"cannot read the ring: {error}") from error
         return url, {entry["id"]: entry["state"] for entry in page["shards"] or ()}

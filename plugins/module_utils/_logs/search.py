@@ -106,7 +106,7 @@ def format_record(line: Mapping[str, Any]) -> str:
 def _search(client: Client, body: Mapping[str, Any], prefix: str = PREFIX) -> Any:
     """Search all daily indices with a prefix (logs by default) on any member that responds. Raises Failed."""
     path = f"/{prefix}*/_search?ignore_unavailable=true&allow_no_indices=true"
-    return read(client, path, body=body, method="POST", patience=10)
+    return read(client, path, body=body, method="POST", retry_for=10)
 
 
 def search(client: Client, params: Mapping[str, Any]) -> list[str]:

@@ -32,7 +32,7 @@ class Client(Protocol):
     def request(self, url: str, path: str, *, method: str = "GET", body: object = None) -> Any:
         """Send one request to one member."""
 
-    def first(self, path: str, *, patience: float = 0) -> tuple[str, Any]:
+    def first(self, path: str, *, retry_for: float = 0) -> tuple[str, Any]:
         """Try the members in order and return the first response."""
 
 
@@ -67,7 +67,7 @@ def reconcile(
     """
     patroni.check(desired)
     try:
-        url, before = client.first("/config", patience=0 if check else timeout)
+        url, before = client.first("/config", retry_for=0 if check else timeout)
     except UnavailableError as error:
         if not (check and error.absent):
             raise

@@ -62,7 +62,7 @@ def perform(
     """
     with lock:
         lock.announce()
-        if holder := until(lambda: str(lock.take() or ""), lock.patience, 1, clock):
+        if holder := until(lambda: str(lock.take() or ""), lock.wait_timeout, 1, clock):
             raise Failed(f"another controller holds the lock: {holder}")
         state = adapter.load()
         old, new = choose(state, members, target)

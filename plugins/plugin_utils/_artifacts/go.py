@@ -142,13 +142,13 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
     """
     recipe = artifact.recipe()
     environ = environment(artifact.go, architecture, os.environ)
-    local = {program: package for program, package in recipe.programs.items() if package.startswith("./")}
+    local = {program: package for program, package in recipe.binaries.items() if package.startswith("./")}
     for program, package in local.items():
         source = work / program
         shutil.copytree(COLLECTION / package, source)
         _run(command(recipe, artifact, ["."], str(output / program)), source, environ)
         _copy_module_files(source, output)
-    packages = {program: package for program, package in recipe.programs.items() if program not in local}
+    packages = {program: package for program, package in recipe.binaries.items() if program not in local}
     if not packages:
         return
     (work / "go.mod").write_text(module(recipe, artifact), encoding="utf-8")

@@ -32,7 +32,7 @@ class Content:
     reference: str
     architecture: str
     entrypoint: Sequence[str]
-    programs: Mapping[str, Path]
+    binaries: Mapping[str, Path]
     links: Mapping[str, str]
     base: Path | None = None
 
@@ -44,11 +44,11 @@ def create_tar(target: Path | IO[bytes]) -> tarfile.TarFile:
     return tarfile.open(fileobj=target, mode="w", format=tarfile.GNU_FORMAT)
 
 
-def archive(programs: Mapping[str, Path], target: Path) -> None:
+def archive(binaries: Mapping[str, Path], target: Path) -> None:
     """Write the archive from which hosts install binaries."""
     with create_tar(target) as output:
-        for name in sorted(programs):
-            _add_binary(output, name, programs[name])
+        for name in sorted(binaries):
+            _add_binary(output, name, binaries[name])
 
 
 def write(target: Path, content: Content) -> str:
@@ -83,7 +83,7 @@ def write(target: Path, content: Content) -> str:
 
 def _write_top_layer(output: tarfile.TarFile, content: Content) -> None:
     """Write the binaries, the symlinks and /tmp, with each directory before its contents."""
-    paths: dict[str, Path | str | None] = {f"{BIN_DIR}/{name}": path for name, path in content.programs.items()}
+    paths: dict[str, Path | str | None] = {f"{BIN_DIR}/{name}": path for name, path in content.binaries.items()}
     paths |= {path.lstrip("/"): link for path, link in content.links.items()}
     paths[TMP_DIR] = None
     for path in list(paths):

@@ -16,6 +16,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import LOCK_KEYS
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
     InvalidError,
     Problem,
@@ -45,7 +47,7 @@ class Release:
 class Build:
     """The Go build recipe: packages by binary, versions by module, and build options."""
 
-    programs: Mapping[str, str]
+    binaries: Mapping[str, str]
     modules: Mapping[str, str]
     replace: Mapping[str, str]
     exclude: Mapping[str, str]
@@ -57,7 +59,7 @@ class Build:
 
     def local_packages(self) -> list[str]:
         """Return the source directories of the binaries that are part of this collection."""
-        return sorted(package for package in self.programs.values() if package.startswith("./"))
+        return sorted(package for package in self.binaries.values() if package.startswith("./"))
 
 
 @dataclass(frozen=True)
@@ -70,10 +72,15 @@ class Image:
     name: str
     reference: str
     digest: str
-    programs: Sequence[str]
+    binaries: Sequence[str]
     entrypoint: Sequence[str]
     packages: Sequence[str]
     links: Mapping[str, str]
+
+
+def _hashed_fields(part: Build | Image) -> dict[str, Any]:
+    """Return the fields under the names that a mirror's keys are computed from, so that existing mirrors stay valid."""
+    return dict(rename_keys(vars(part), {"binaries": "programs"}))
 
 
 @dataclass(frozen=True)
@@ -116,7 +123,9 @@ class Artifact:
         if kind in ("install", "files"):
             parts |= {"install": [FORMATS["install"], self.install]}
         if kind == "files":
-            images = [{key: value for key, value in vars(image).items() if key != "digest"} for image in self.images]
+            images = [
+                {key: value for key, value in _hashed_fields(image).items() if key != "digest"} for image in self.images
+            ]
             parts |= {"images": [FORMATS["files"], self.directory, images]}
         return hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:12]
 
@@ -141,7 +150,7 @@ class Artifact:
             if not file.name.endswith("_test.go") and "testdata" not in file.parts  # Go does not compile these in
         }
         # Omit an empty `edit` from the key, so that mirrors from releases without that option stay valid.
-        recipe = {name: value for name, value in vars(build).items() if name != "edit" or value}
+        recipe = {name: value for name, value in _hashed_fields(build).items() if name != "edit" or value}
         return {**recipe, "sha256": None, "sources": sources}
 
 
@@ -191,7 +200,7 @@ def load(file: Path | str | None = None) -> Lock:
     :raises InvalidError: with all validation errors.
     """
     path = Path(file or LOCK)
-    document = read(path, path.name)
+    document = rename_keys(read(path, path.name), LOCK_KEYS)
     problems = schema_problems(document, "artifacts", path.name)
     if not problems:
         problems = [
@@ -224,15 +233,15 @@ def _validate(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem
 
 
 def _validate_build(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:
-    programs, modules = entry["build"]["programs"], entry["build"].get("modules", {})
+    binaries, modules = entry["build"]["binaries"], entry["build"].get("modules", {})
     required = {f"{key}.install": entry.get("install", [])}
     for name, image in entry.get("images", {}).items():
-        required[f"{key}.images.{name}.programs"] = image.get("programs", [name])
+        required[f"{key}.images.{name}.binaries"] = image.get("binaries", [name])
     for key_path, names in required.items():
-        for program in [program for program in names if program not in programs]:
-            yield Problem(file, key_path, program, "is not built", nearest(program, programs))
-    for program, package in programs.items():
-        key_path = f"{key}.build.programs.{program}"
+        for program in [program for program in names if program not in binaries]:
+            yield Problem(file, key_path, program, "is not built", nearest(program, binaries))
+    for program, package in binaries.items():
+        key_path = f"{key}.build.binaries.{program}"
         if package.startswith("./"):
             if not (COLLECTION / package).is_dir():
                 yield Problem(file, key_path, package, "no such directory", "use a directory in this collection")
@@ -275,7 +284,7 @@ def _artifact(name: str, entry: Mapping[str, Any], go: str) -> Artifact:
         directory=entry.get("directory", "/usr/local/bin"),
         release=Release(**entry["release"]) if "release" in entry else None,
         build=Build(
-            programs=build["programs"],
+            binaries=build["binaries"],
             modules=build.get("modules", {}),
             replace=build.get("replace", {}),
             exclude=build.get("exclude", {}),
@@ -294,8 +303,8 @@ def _artifact(name: str, entry: Mapping[str, Any], go: str) -> Artifact:
             name=image,
             reference=artifact.expand(spec["reference"]),
             digest=spec.get("digest", ""),
-            programs=spec.get("programs", [image]),
-            entrypoint=spec.get("entrypoint", [f"/usr/local/bin/{spec.get('programs', [image])[0]}"]),
+            binaries=spec.get("binaries", [image]),
+            entrypoint=spec.get("entrypoint", [f"/usr/local/bin/{spec.get('binaries', [image])[0]}"]),
             packages=spec.get("packages", []),
             links=spec.get("links", {}),
         )

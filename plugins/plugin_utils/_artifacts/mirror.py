@@ -170,20 +170,20 @@ class Mirror:
 
     def _create_archives(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
         """Create an artifact's archives for hosts."""
-        programs = self.directory_for(artifact, "build")
-        self._create_once(programs, partial(self._create_binaries, artifact))
+        binaries = self.directory_for(artifact, "build")
+        self._create_once(binaries, partial(self._create_binaries, artifact))
         record = {
             "name": artifact.name,
             "version": artifact.version,
             "architecture": self.architecture,
             "source": self.source,
-            **_require_record(programs),
+            **_require_record(binaries),
             "archive": None,
             "images": {},
         }
         if artifact.install:
             archive = staging / f"{artifact.name}.tar"
-            artifacts_image.archive({program: programs / program for program in artifact.install}, archive)
+            artifacts_image.archive({program: binaries / program for program in artifact.install}, archive)
             record["archive"] = {
                 **_file_metadata(archive),
                 "programs": list(artifact.install),
@@ -197,7 +197,7 @@ class Mirror:
                 reference=image.reference,
                 architecture=self.architecture,
                 entrypoint=image.entrypoint,
-                programs={program: programs / program for program in image.programs},
+                binaries={program: binaries / program for program in image.binaries},
                 links=image.links,
                 base=base.directory / BASE if base else None,
             )
@@ -238,21 +238,21 @@ class Mirror:
             self.say(f"{title}: building with {built}")
             go.build(artifact, self.architecture, work, staging)
         shutil.rmtree(work)
-        programs = {
+        binaries = {
             file.name: artifacts_image.sha256(file) for file in sorted(staging.iterdir()) if file.name not in PROVENANCE
         }
-        for name in programs:
+        for name in binaries:
             actual = elf.architecture(staging / name)
             if actual != self.architecture:
                 raise Failed(f"{artifact.name}: {staging / name} is built for {actual}, expected {self.architecture}")
         expected = artifact.build.sha256.get(self.architecture) if artifact.build and built else None
-        if expected and expected != combined_checksum(programs):
+        if expected and expected != combined_checksum(binaries):
             raise Failed(
-                f"{artifact.name}: the binaries built with {built} have checksum {combined_checksum(programs)}, but the lock file "
+                f"{artifact.name}: the binaries built with {built} have checksum {combined_checksum(binaries)}, but the lock file "
                 f"expects {expected}: the sources differ from the pinned ones, or the lock file's checksum is for "
                 "another version"
             )
-        return {"programs": programs, "built": built}
+        return {"programs": binaries, "built": built}
 
 
 def offers(directory: Path, artifacts: Iterable[Artifact], url: str) -> tuple[list[dict[str, Any]], dict[str, Path]]:
@@ -279,7 +279,7 @@ def offers(directory: Path, artifacts: Iterable[Artifact], url: str) -> tuple[li
                     offer |= {"sha256": archive["sha256"], "size": archive["size"]}
                     offer["url"] = f"{url.rstrip('/')}/{entry_dir.name}/{archive['file']}" if url else ""
                 candidates.append(offer)
-        metadata = {"name": artifact.name, "version": artifact.version, "programs": list(artifact.install)}
+        metadata = {"name": artifact.name, "version": artifact.version, "binaries": list(artifact.install)}
         payload.append({**metadata, "directory": artifact.directory, "offers": by_architecture})
     return payload, files
 
@@ -309,9 +309,9 @@ def images(
     return payload, files
 
 
-def combined_checksum(programs: Mapping[str, str]) -> str:
+def combined_checksum(binaries: Mapping[str, str]) -> str:
     """Return the combined checksum of several binaries: the SHA-256 of their sha256sum output, sorted by name."""
-    text = "".join(f"{programs[name]}  {name}\n" for name in sorted(programs))
+    text = "".join(f"{binaries[name]}  {name}\n" for name in sorted(binaries))
     return hashlib.sha256(text.encode()).hexdigest()
 
 

@@ -27,12 +27,12 @@ _OPENER = urllib.request.build_opener()
 
 @dataclass(frozen=True)
 class Download:
-    """One release file. `programs` maps binaries to their paths in the archive (empty if the file is the binary)."""
+    """One release file. `binaries` maps binaries to their paths in the archive (empty if the file is the binary)."""
 
     url: str
     checksum: str
     sha256: str
-    programs: dict[str, str]
+    binaries: dict[str, str]
 
 
 def downloads(artifact: Artifact, architecture: str) -> list[Download]:
@@ -46,7 +46,7 @@ def downloads(artifact: Artifact, architecture: str) -> list[Download]:
             artifact.expand(text, architecture, binary) for text in (release.url, release.checksum, release.member)
         )
         pinned = release.sha256.get(_name(url), "")
-        by_url.setdefault(url, Download(url, checksum, pinned, {})).programs[binary] = member
+        by_url.setdefault(url, Download(url, checksum, pinned, {})).binaries[binary] = member
     return list(by_url.values())
 
 
@@ -79,7 +79,7 @@ def fetch(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
         if actual != expected:
             origin = "the lock file" if download.sha256 else download.checksum
             raise Failed(f"{artifact.name}: {download.url} has checksum {actual}, but {origin} expects {expected}")
-        for binary, member in download.programs.items():
+        for binary, member in download.binaries.items():
             if member:
                 _extract(file, member, output / binary)
             else:

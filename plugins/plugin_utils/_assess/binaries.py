@@ -42,7 +42,7 @@ def missing(
     ]
     if unavailable:
         names = ",".join(unavailable)
-        titles = ", ".join(title for title, programs in needed.items() if programs & {*unavailable})
+        titles = ", ".join(title for title, binaries in needed.items() if binaries & {*unavailable})
         remedy = (
             f"populate the mirror: `holdfast mirror {names}`, or playbooks/mirror.yml with mirror_names={names} and "
             f"mirror_architecture={architecture}"

@@ -16,6 +16,7 @@ _DATA_LOSS = {"give_up": "confirm_data_loss"}
 _BACKUP = {"copy": "backup"}
 _TIMEOUT = {"patience": "timeout"}
 _BOOTSTRAP = {"founding": "bootstrap"}
+_STATISTICS = {"figures": "statistics"}
 _FORMED = {"state": {"formed": "bootstrapped"}}
 _BACKUP_OPERATIONS = {"made": "backup", "begun": "initial_backup", "vacant": "assert_empty", "verified": "verify"}
 
@@ -64,9 +65,24 @@ VALUES: dict[str, dict[str, dict[str, str]]] = {
     "ssh_host_keys": {"state": {"tried": "tested"}},
 }
 
+#: Return values by module. Results have both names.
+RESULTS: dict[str, dict[str, str]] = {
+    "artifact": {"programs": "binaries"},
+    "consul_restore": _STATISTICS,
+    "etcd_restore": _STATISTICS,
+    "kubernetes_drill": _STATISTICS,
+    "kubernetes_restore": _STATISTICS,
+    "postgresql_backup": _STATISTICS,
+    "postgresql_drill": _STATISTICS,
+    "rabbitmq_restore": _STATISTICS,
+    "redis_restore": _STATISTICS,
+    "restic": _STATISTICS,
+}
+
 #: The variable that preceded `site_confirm_data_loss`.
 DATA_LOSS_VARIABLE = "site_give_up"
 DESCRIPTOR_KEYS = {"verbs": "operations", "programs": "binaries"}
+LOCK_KEYS = {"artifacts.*.build.programs": "binaries", "artifacts.*.images.*.programs": "binaries"}
 DASHBOARD_KEYS = {"panels.shows": "description"}
 
 ALERTS = {

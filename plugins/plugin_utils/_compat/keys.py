@@ -13,19 +13,20 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecat
 
 
 def rename_keys(data: Any, renames: Mapping[str, str]) -> Any:
-    """Return `data` with the current keys. `list.old` renames a key in each item of a list.
+    """Return `data` with the current keys. `a.*.old` is a path, in which `*` is any key and lists are transparent.
 
     Data of another shape is returned unchanged, and so is a deprecated key that stands beside its successor:
     validation reports both.
     """
+    if isinstance(data, list):
+        return [rename_keys(item, renames) for item in data]
     if not isinstance(data, Mapping):
         return data
     renamed = {}
     for key, value in data.items():
-        nested = {old.partition(".")[2]: new for old, new in renames.items() if old.startswith(f"{key}.")}
+        nested = {old.partition(".")[2]: new for old, new in renames.items() if old.startswith((f"{key}.", "*."))}
         successor = renames.get(key, key)
-        items = [rename_keys(item, nested) for item in value] if nested and isinstance(value, list) else value
-        renamed[key if successor in data else successor] = items
+        renamed[key if successor in data else successor] = rename_keys(value, nested) if nested else value
     return renamed
 
 

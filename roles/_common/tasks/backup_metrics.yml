@@ -30,4 +30,4 @@
       copies: "{{ __common_backups[0].repositories.values() | map(attribute='id') | map('truncate', 8, true, '') | join(', ') }}"
       seconds: "{{ __common_backups[0].repositories.values() | sum(attribute='seconds') | round(1) }}"
       bytes: "{{ __common_backups[0].bytes }}"
-    __common_service_statistics: "{{ dict(backup_metrics_keys | zip(backup_metrics_keys | map('extract', __common_backups[0].figures))) }}"
+    __common_service_statistics: "{{ dict(backup_metrics_keys | zip(backup_metrics_keys | map('extract', __common_backups[0].statistics))) }}"

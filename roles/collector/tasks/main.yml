@@ -36,5 +36,5 @@
       holdfast.platform.member:
         service: collector
         units: ["{{ __collector_unit }}", "{{ __collector_timer }}"]
-        effects: "{{ __collector_bundle.effects | combine({__collector_unit: 'restart'} if __collector_binary.programs | default([]) else {}) }}"
+        effects: "{{ __collector_bundle.effects | combine({__collector_unit: 'restart'} if __collector_binary.binaries | default([]) else {}) }}"
         bundles: [collector]

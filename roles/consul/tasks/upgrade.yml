@@ -45,7 +45,7 @@
       holdfast.platform.member:
         service: consul
         units: ["{{ __consul_unit }}"]
-        effects: "{{ {__consul_unit: 'restart'} if __consul_binary.programs or inventory_hostname in __consul_outdated else {} }}"
+        effects: "{{ {__consul_unit: 'restart'} if __consul_binary.binaries or inventory_hostname in __consul_outdated else {} }}"
         guard: "{{ __consul_guard }}"
       register: __consul_restarted
 

@@ -23,7 +23,7 @@
   holdfast.platform.member:
     service: consul_agent
     units: [consul.service]
-    effects: "{{ {'consul.service': 'restart'} if __consul_agent_binary.programs or __consul_agent_outdated else {} }}"
+    effects: "{{ {'consul.service': 'restart'} if __consul_agent_binary.binaries or __consul_agent_outdated else {} }}"
     ready: "{{ __consul_agent_ready }}"
   vars:
     __consul_agent_outdated: "{{ __consul_agent_cluster.running.get(inventory_hostname) != __consul_agent_version }}"

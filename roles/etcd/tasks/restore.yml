@@ -82,9 +82,9 @@
       rpo_seconds: "{{ (__etcd_outage | float - __etcd_selected_backup.chosen.time) | round(1) }}"
       seconds: "{{ (now(utc=true).timestamp() - __etcd_start_time | float) | round(1) }}"
       outage_seconds: "{{ (now(utc=true).timestamp() - __etcd_outage | float) | round(1) }}"
-      revision: "{{ __etcd_prepared.figures.revision }}"
-      bytes: "{{ __etcd_prepared.figures.bytes }}"
-      keys: "{{ __etcd_prepared.figures['keys'] }}"
+      revision: "{{ __etcd_prepared.statistics.revision }}"
+      bytes: "{{ __etcd_prepared.statistics.bytes }}"
+      keys: "{{ __etcd_prepared.statistics['keys'] }}"
   run_once: true
 
 - name: Show the restore statistics

@@ -36,7 +36,7 @@
   holdfast.platform.member: &member
     service: jaeger
     units: ["{{ __jaeger_unit }}"]
-    effects: "{{ __jaeger_bundle.effects | combine({__jaeger_unit: 'restart'} if __jaeger_binary.programs | default([]) else {}) }}"
+    effects: "{{ __jaeger_bundle.effects | combine({__jaeger_unit: 'restart'} if __jaeger_binary.binaries | default([]) else {}) }}"
     bundles: [jaeger]
     ready: "{{ __jaeger_ready }}"
     guard: "{{ __jaeger_guard }}"

@@ -16,7 +16,7 @@
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
     recorded_metrics: # noqa: var-naming[no-role-prefix]
-      "{{ __kubernetes_drill.figures | combine({'copy': __kubernetes_latest.chosen.id[:8], 'repository': __kubernetes_latest.chosen.repository}) }}"
+      "{{ __kubernetes_drill.statistics | combine({'copy': __kubernetes_latest.chosen.id[:8], 'repository': __kubernetes_latest.chosen.repository}) }}"
   when: not ansible_check_mode
   run_once: true
 

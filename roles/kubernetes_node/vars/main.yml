@@ -86,5 +86,5 @@ __kubernetes_node_kubelet_check: |-
 
 # Units to restart because their binaries changed, in addition to those whose files changed.
 __kubernetes_node_binary_effects: >-
-  {{ ({'containerd.service': 'restart'} if __kubernetes_node_binaries.programs | intersect(['containerd', 'containerd-shim-runc-v2']) else {})
-     | combine({'kubelet.service': 'restart'} if 'kubelet' in __kubernetes_node_binaries.programs else {}) }}
+  {{ ({'containerd.service': 'restart'} if __kubernetes_node_binaries.binaries | intersect(['containerd', 'containerd-shim-runc-v2']) else {})
+     | combine({'kubelet.service': 'restart'} if 'kubelet' in __kubernetes_node_binaries.binaries else {}) }}

@@ -36,7 +36,7 @@
       ansible.builtin.set_fact:
         # noqa: var-naming[no-role-prefix]
         recorded_metrics: >-
-          {{ __postgresql_drill_restored.figures | combine(__postgresql_drill_verified.figures)
+          {{ __postgresql_drill_restored.statistics | combine(__postgresql_drill_verified.statistics)
           | combine({'provision_seconds': (__postgresql_drill_restored.begin - postgresql_drill_begun | float) | round(1)
           if postgresql_drill_begun | float else 0.0}) }}
 

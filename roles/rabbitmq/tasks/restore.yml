@@ -52,7 +52,7 @@
       came_back: "{{ __rabbitmq_restored.steps | length }}"
       differs: "{{ __rabbitmq_restored.differs | length }}"
       omitted: "{{ __rabbitmq_restored.omitted | length }}"
-      queues: "{{ __rabbitmq_restored.figures.queues }}"
+      queues: "{{ __rabbitmq_restored.statistics.queues }}"
   run_once: true
 
 - name: Show the restore statistics

@@ -136,7 +136,7 @@
       seconds: "{{ (now(utc=true).timestamp() - __redis_start_time | float) | round(1) }}"
       outage_seconds: "{{ (now(utc=true).timestamp() - __redis_outage_start | float) | round(1) }}"
       keys: "{{ ansible_play_hosts | map('extract', hostvars, ['__redis_prepared', 'count']) | select('defined') | sum }}"
-      bytes: "{{ __redis_planned.figures.bytes | default('') }}"
+      bytes: "{{ __redis_planned.statistics.bytes | default('') }}"
   run_once: true
 
 - name: Show the restore summary

@@ -31,7 +31,7 @@ DIRECTORY = "/usr/local/lib/holdfast-test"
 def lock(directory: Path, version: str) -> Path:
     """Write a lock file with only the smallest artifact, built so that each version has different bytes."""
     # A build tag changes only the build information embedded in the binary.
-    build = {"programs": {"holdfast-test": "./programs/pause"}, "tags": [f"v{version.replace('.', '_')}"]}
+    build = {"binaries": {"holdfast-test": "./programs/pause"}, "tags": [f"v{version.replace('.', '_')}"]}
     entry = {"version": version, "install": ["holdfast-test"], "directory": DIRECTORY, "build": build}
     path = directory / f"{version}.lock.yml"
     path.write_text(yaml.safe_dump({"go": "1.26.8", "artifacts": {"holdfast-test": entry}}), encoding="utf-8")
@@ -121,7 +121,7 @@ def test_artifact_install_rejection_download_and_rollback_on_a_host(
         {"name": "install", "lock": locks["1.0.0"], "directory": str(mirror)},
         {"name": "again", "lock": locks["1.0.0"], "directory": str(empty)},
     )
-    assert (output["look"]["changed"], output["look"]["programs"]) == (True, ["holdfast-test"])
+    assert (output["look"]["changed"], output["look"]["binaries"]) == (True, ["holdfast-test"])
     assert (output["install"]["changed"], output["install"]["missing"]) == (True, ["holdfast-test"])
     assert output["again"]["changed"] is False
     assert installed_checksum() == built["1.0.0"]
@@ -143,7 +143,7 @@ def test_artifact_install_rejection_download_and_rollback_on_a_host(
         {"name": "fetch", "lock": locks["2.0.0"], "directory": str(mirror), "url": url},
         {"name": "again", "lock": locks["2.0.0"], "directory": str(mirror), "url": url},
     )
-    assert (output["fetch"]["changed"], output["fetch"]["programs"]) == (True, ["holdfast-test"])
+    assert (output["fetch"]["changed"], output["fetch"]["binaries"]) == (True, ["holdfast-test"])
     assert output["again"]["changed"] is False
     assert installed_checksum() == built["2.0.0"]
 

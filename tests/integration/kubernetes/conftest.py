@@ -89,8 +89,8 @@ def pem(item: x509.Certificate | ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey)
 class Cluster:
     """An API server that can be killed and restarted with extra options, and a kubectl to query it."""
 
-    def __init__(self, programs: Path, directory: Path) -> None:
-        self.programs, self.directory = programs, directory
+    def __init__(self, binaries: Path, directory: Path) -> None:
+        self.binaries, self.directory = binaries, directory
         self.port, client, peer = _free_port(), _free_port(), _free_port()
         self.etcd_url = f"http://127.0.0.1:{client}"
         self._running: dict[str, subprocess.Popen[bytes]] = {}
@@ -139,7 +139,7 @@ class Cluster:
     def _start(self, program: str, *options: str) -> None:
         with (self.directory / f"{program}.log").open("ab") as log:
             self._running[program] = subprocess.Popen(
-                [self.programs / program, *options], stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                [self.binaries / program, *options], stdin=subprocess.DEVNULL, stdout=log, stderr=log
             )
 
     def start(self) -> None:
@@ -187,7 +187,7 @@ class Cluster:
 
     def kubectl(self, *arguments: str, stdin: str = "", check: bool = True) -> subprocess.CompletedProcess[str]:
         """Run kubectl and return the result."""
-        argv = [self.programs / "kubectl", "--kubeconfig", self.kubeconfig, *arguments]
+        argv = [self.binaries / "kubectl", "--kubeconfig", self.kubeconfig, *arguments]
         result = subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False)
         assert not check or result.returncode == 0, result.stderr
         return result
@@ -208,9 +208,9 @@ def ensure_built(name: str, needed: Sequence[str]) -> Path:
     local_mirror = mirror.Mirror(mirror.resolve_directory(), elf.KERNEL[platform.machine()], "build")
     if local_mirror.missing([artifact]):
         assert artifact.build
-        subset = {program: artifact.build.programs[program] for program in needed}
+        subset = {program: artifact.build.binaries[program] for program in needed}
         artifact = replace(
-            artifact, install=needed[:1], images=[], build=replace(artifact.build, programs=subset, sha256={})
+            artifact, install=needed[:1], images=[], build=replace(artifact.build, binaries=subset, sha256={})
         )
     if local_mirror.missing([artifact]):
         if not os.environ.get("HOLDFAST_TEST_FULL"):
@@ -241,5 +241,5 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
 @pytest.fixture
 def client(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> kube.Client:
     """A client for the cluster. Puts kubectl, which reads the kubeconfig, on PATH."""
-    monkeypatch.setenv("PATH", f"{cluster.programs}:{os.environ['PATH']}")
+    monkeypatch.setenv("PATH", f"{cluster.binaries}:{os.environ['PATH']}")
     return kube.Client(kube.read_kubeconfig(str(cluster.kubeconfig)))

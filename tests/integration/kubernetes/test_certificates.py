@@ -103,7 +103,7 @@ def test_nodes_module_approves_csrs_and_is_idempotent(cluster: Cluster, tmp_path
         playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
         environment = {
             **os.environ,
-            "PATH": f"{cluster.programs}:{os.environ['PATH']}",
+            "PATH": f"{cluster.binaries}:{os.environ['PATH']}",
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
         }

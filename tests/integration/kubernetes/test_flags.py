@@ -18,7 +18,7 @@ OIDC = ("--oidc-issuer-url=https://sso.example.org", "--oidc-client-id=cluster")
 @pytest.fixture
 def flags(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> dict[str, list[str]]:
     """Valid flags for each binary. The binaries come from the mirror; on a host they come from images."""
-    directory, binaries = cluster.directory, (cluster.programs / "kube-apiserver").resolve().parent
+    directory, binaries = cluster.directory, (cluster.binaries / "kube-apiserver").resolve().parent
     monkeypatch.setattr(kube_program.Binary, "there", lambda _: True)
     monkeypatch.setattr(kube_program.Binary, "mount", lambda _, __, name: binaries / name)
     monkeypatch.setattr(kube_program, "unmount", lambda _: None)

@@ -350,7 +350,7 @@ def test_module_reports_changes_without_secret_values(cluster: Cluster, name: st
         playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
         environment = {
             **os.environ,
-            "PATH": f"{cluster.programs}:{os.environ['PATH']}",
+            "PATH": f"{cluster.binaries}:{os.environ['PATH']}",
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
         }

@@ -31,7 +31,7 @@ AUTHENTICATION = "etc/holdfast/kubernetes/authentication.yaml.j2"
 
 def run_kubectl(cluster: Cluster, *args: str) -> subprocess.CompletedProcess[str]:
     """Run kubectl with these options and no other configuration."""
-    argv = [cluster.programs / "kubectl", *args]
+    argv = [cluster.binaries / "kubectl", *args]
     return subprocess.run(argv, capture_output=True, text=True, check=False, env={"HOME": "/nonexistent"})
 
 

@@ -81,7 +81,7 @@
       rpo_seconds: "{{ (__kubernetes_outage_start | float - __kubernetes_selected.chosen.time) | round(1) }}"
       seconds: "{{ (now(utc=true).timestamp() - __kubernetes_start_time | float) | round(1) }}"
       outage_seconds: "{{ (now(utc=true).timestamp() - __kubernetes_outage_start | float) | round(1) }}"
-      revision: "{{ __kubernetes_prepared.figures.revision }}"
-      bytes: "{{ __kubernetes_prepared.figures.bytes }}"
-      keys: "{{ __kubernetes_prepared.figures['keys'] }}"
+      revision: "{{ __kubernetes_prepared.statistics.revision }}"
+      bytes: "{{ __kubernetes_prepared.statistics.bytes }}"
+      keys: "{{ __kubernetes_prepared.statistics['keys'] }}"
   run_once: true

@@ -45,9 +45,9 @@
 
 - name: Record the results for the audit log
   ansible.builtin.set_fact:
-    recorded_metrics: "{{ __figures | combine(__done.seconds) }}"  # noqa: var-naming[no-role-prefix]
+    recorded_metrics: "{{ __metrics | combine(__done.seconds) }}"  # noqa: var-naming[no-role-prefix]
   vars:
-    __figures:
+    __metrics:
       target: "{{ (__done.target.kind ~ ' ' ~ __done.target.value) | trim }}"
       backup: "{{ __done.backup.label }}"
       repository: "{{ __done.backup.repo }}"

@@ -36,7 +36,7 @@ class Cluster:
     later: dict[float, Callable[[Cluster], Any]] = field(default_factory=dict)
     log: list[str] = field(default_factory=list)
     now: float = 0.0
-    patience: float = 40.0
+    wait_timeout: float = 40.0
     units: frozenset[str] = frozenset()
 
     def load(self) -> Cluster:
@@ -209,7 +209,7 @@ def test_stop_is_refused_when_another_run_outlasts_the_lock_timeout() -> None:
     with pytest.raises(guard.Refused, match=message):
         cluster.stop()
     assert cluster.log == ["announce", "let go"]
-    assert cluster.patience < cluster.now < 2 * cluster.patience
+    assert cluster.wait_timeout < cluster.now < 2 * cluster.wait_timeout
 
 
 def test_lock_error_is_reported_with_the_cluster_reasons() -> None:

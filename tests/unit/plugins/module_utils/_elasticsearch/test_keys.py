@@ -130,7 +130,7 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     cluster = Cluster()
 
     def authenticate(
-        members: Mapping[str, str], ca: str, key: Mapping[str, str], patience: float
+        members: Mapping[str, str], ca: str, key: Mapping[str, str], retry_for: float
     ) -> dict[str, Any] | None:
         found = cluster.keys[key["id"]]
         return found if found["value"] == key["api_key"] else None

@@ -151,6 +151,6 @@ def test_forbidden_is_retried_only_while_the_api_server_starts(
 
 
 def test_api_server_not_ready_within_timeout_is_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
-    client = scripted(monkeypatch, [FORBIDDEN, UNREADY], patience=0)
+    client = scripted(monkeypatch, [FORBIDDEN, UNREADY], retry_for=0)
     with pytest.raises(kube.UnreachableError, match="is not ready"):
         client.request("GET", "/")

@@ -41,7 +41,7 @@ class Cluster:
         self.now = 0.0
         self.calls: list[tuple[str, str, str]] = []
 
-    def first(self, path: str, *, patience: float = 0) -> tuple[str, Any]:  # noqa: ARG002 - the interface
+    def first(self, path: str, *, retry_for: float = 0) -> tuple[str, Any]:  # noqa: ARG002 - the interface
         for url in self.urls:
             try:
                 return url, self.request(url, path)

@@ -183,7 +183,7 @@ def test_first_retries_an_unreachable_member_before_failing(closed_url: str, cer
         sleeps.append(seconds)
 
     with pytest.raises(UnavailableError):
-        _client([closed_url], certificates).first("/config", patience=0.05, sleep=sleep)
+        _client([closed_url], certificates).first("/config", retry_for=0.05, sleep=sleep)
     assert sleeps
 
 
