@@ -187,7 +187,7 @@ class FullDisk(Fault):
     """The server's systemd unit; also the name of its user and data directory."""
     room: ClassVar[int] = 64
     """Free space in MiB before the fault."""
-    patience: ClassVar[float] = 120.0
+    sync_timeout: ClassVar[float] = 120.0
     """Timeout in seconds for a member to rejoin."""
 
     @property
@@ -199,7 +199,7 @@ class FullDisk(Fault):
         for host in self.service.members:
             script = f"systemctl stop {self.unit}; set -e; {commands}; systemctl start {self.unit}"
             self.lab.run(host, f"data={self.data}; {script}", timeout=120)
-            if problem := await_sync(self.service, self.patience):
+            if problem := await_sync(self.service, self.sync_timeout):
                 raise LabError(problem)
 
     def select_victims(self) -> None:

@@ -37,9 +37,9 @@ def test_pods_reach_each_other_by_ip_service_and_dns_name(cluster: Cluster, pods
 def test_a_node_port_is_open_only_to_declared_sources(cluster: Cluster) -> None:
     """inventories/kubernetes opens port 30080 to nodes. Port 30081 is not opened."""
 
-    def fetch(source: str, node: str, port: int, retry_for: int) -> str:
+    def fetch(source: str, node: str, port: int, seconds: int) -> str:
         url = f"http://{cluster.lab.address(node)}:{port}/health"
-        script = f"import urllib.request; print(urllib.request.urlopen('{url}', timeout={retry_for}).read().decode())"
+        script = f"import urllib.request; print(urllib.request.urlopen('{url}', timeout={seconds}).read().decode())"
         return cluster.lab.run(source, f'python3 -c "{script}" 2>&1 | tail -n 1').strip()
 
     for node in NODES:

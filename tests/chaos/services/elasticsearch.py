@@ -150,7 +150,7 @@ class FloodStage(faults.FullDisk):
     hold_most = 0.0
     unit = "elasticsearch"
     room = 512
-    patience = 600.0
+    sync_timeout = 600.0
 
     def inject(self) -> None:
         fill = "size=$(df -BK --output=size $data | tail -n 1); free=$(df -BK --output=avail $data | tail -n 1)"
