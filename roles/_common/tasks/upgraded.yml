@@ -36,7 +36,7 @@
   register: __common_leader
 
 - name: Report the upgrade results
-  ansible.builtin.import_tasks: told.yml
+  ansible.builtin.import_tasks: upgrade_summary.yml
   vars:
     upgrade_summary_results: >-
       {{ (ansible_play_hosts | map('extract', hostvars, '__common_follower')) + (ansible_play_hosts | map('extract', hostvars, '__common_leader')) }}
