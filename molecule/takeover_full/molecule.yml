@@ -12,4 +12,3 @@ ansible:
     HOLDFAST_SITE: full
   playbooks:
     prepare: ../takeover/prepare.yml
-    converge: ../takeover/converge.yml

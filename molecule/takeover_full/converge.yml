@@ -1,0 +1,3 @@
+---
+- name: Upgrade the site to the current code
+  ansible.builtin.import_playbook: ../takeover/converge.yml
