@@ -9,7 +9,7 @@
   gather_facts: false
   tags: [always]
   vars: &vars
-    rotate_forward: "{{ rotate_started.rotations | rejectattr('back') | length > 0 }}"
+    rotate_forward: "{{ rotate_selected.rotations | rejectattr('back') | length > 0 }}"
   tasks:
     - name: Check that a secret is selected
       ansible.builtin.assert:
@@ -39,16 +39,16 @@
         due: "{{ rotate_due | default(false) | bool }}"
         take_over: "{{ rotate_take_over | default(false) | bool }}"
       run_once: true
-      register: rotate_started
+      register: rotate_selected
 
     - name: Record the start in the audit log
       holdfast.platform.evidence:
         operation: "{{ rotate_forward | ternary('rotate', 'rotate-abort') }}"
         outcome: started
-        metrics: {secrets: "{{ rotate_started.rotations | map(attribute='secret') | join(', ') }}"}
+        metrics: {secrets: "{{ rotate_selected.rotations | map(attribute='secret') | join(', ') }}"}
       run_once: true
       register: rotate_started
-      when: rotate_started.rotations | length > 0
+      when: rotate_selected.rotations | length > 0
 
     # Updated now and at the end, so that a stalled rotation is visible.
     - name: Update the rotation metrics for Prometheus
