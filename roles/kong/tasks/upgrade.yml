@@ -20,8 +20,8 @@
 
     - name: Upgrade each member in turn
       ansible.builtin.include_tasks: upgrade/member.yml
-      # Control planes go first: they must not be older than the data planes.
-      loop: "{{ ansible_play_hosts | select('in', __kong_database_hosts) | union(ansible_play_hosts) }}"
+      # Control planes go first: they must not be older than the data planes. Unlike `union`, `unique` keeps the order.
+      loop: "{{ (ansible_play_hosts | select('in', __kong_database_hosts) | list + ansible_play_hosts) | unique(case_sensitive=true) }}"
       loop_control: {loop_var: __kong_current_member}
       when: inventory_hostname == __kong_current_member
       vars:
