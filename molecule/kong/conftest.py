@@ -32,8 +32,8 @@ import http.server, json, sys
 class Server(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     def do_GET(self):
-        asked = {name.lower(): value for name, value in self.headers.items()}
-        body = json.dumps({"port": sys.argv[1], "path": self.path, **asked}).encode()
+        headers = {name.lower(): value for name, value in self.headers.items()}
+        body = json.dumps({"port": sys.argv[1], "path": self.path, **headers}).encode()
         if self.path == "/crash":
             self.close_connection = True
             return
@@ -146,11 +146,11 @@ def gate(lab: RunningLab) -> Iterator[Gateway]:
 DECK = """
 _format_version: "3.0"
 services:
-  - name: brought
+  - name: imported
     url: http://127.0.0.1:8098
-    routes: [{hosts: [office.gate.internal], paths: [/brought], plugins: [{name: key-auth}]}]
+    routes: [{hosts: [office.gate.internal], paths: [/imported], plugins: [{name: key-auth}]}]
 consumers:
-  - username: brought
+  - username: imported
     keyauth_credentials:
       - key: ${{ env "DECK_KEY" }}
 """
@@ -160,13 +160,13 @@ def assert_deck_file_is_served(gate: Gateway, directory: Path) -> None:
     """Add a decK file and remove it again. Its route is never served without a key."""
     (directory / "kong.yml").write_text(DECK, encoding="utf-8")
     variables = {"kong_deck_files": [str(directory / "kong.yml")], "kong_deck_env": {"DECK_KEY": "Key-Of-The-File"}}
-    with continuous_requests(gate.hosts, lambda member: gate.office(member, "/brought").status) as statuses:
+    with continuous_requests(gate.hosts, lambda member: gate.office(member, "/imported").status) as statuses:
         assert "Key-Of-The-File" not in assert_succeeded(gate.play("site", "--diff", "-e", json.dumps(variables)))
-        assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").echo["path"] == "/x"
+        assert gate.office(gate.hosts[0], "/imported/x", "Key-Of-The-File").echo["path"] == "/x"
         assert_unchanged(gate.play("site", "-e", json.dumps(variables)))
         assert_succeeded(gate.play("site"))
     assert set(statuses) == {401}, statuses
-    assert gate.office(gate.hosts[0], "/brought/x", "Key-Of-The-File").status == 401
+    assert gate.office(gate.hosts[0], "/imported/x", "Key-Of-The-File").status == 401
 
 
 def rotate_key_under_load(gate: Gateway, *options: str) -> None:

@@ -93,8 +93,8 @@ RETURN = r"""
 rows:
   description:
     - The findings, most severe first. C(effect) is the effect of a deployment, C(what) is the finding, and C(way) is
-      the remedy. C(loss) is the name to pass in O(confirm_data_loss) to confirm the loss, or empty if nothing would be lost.
-      C(adoptable) is whether O(adopt) also accepts that name.
+      the remedy. C(loss) is the name to pass in O(confirm_data_loss) to confirm the loss, or empty if nothing would be
+      lost. C(adoptable) is whether O(adopt) also accepts that name.
   type: list
   elements: dict
   returned: when O(state=inspected)

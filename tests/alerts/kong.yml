@@ -15,7 +15,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: kong, host: edge-a1, upstream: shop}
             exp_annotations:
-              summary: Kong on edge-a1 finds no server that answers for shop
+              summary: Kong on edge-a1 has no healthy target for upstream shop
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongnohealthytargets
   - interval: 1m
     input_series:
@@ -30,7 +30,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: kong, upstream: shop}
             exp_annotations:
-              summary: More than one in twenty requests to shop fails
+              summary: More than 5% of requests to shop are failing
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kongerrorratehigh
 
   # a1 loses its database, and later the metrics of its plugin.

@@ -16,9 +16,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: nginx, job: nginx, host: a1}
             exp_annotations:
-              summary: "nginx on a1 has not answered for 2 minutes"
+              summary: "nginx on a1 has not responded for 2 minutes"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
           - exp_labels: {severity: critical, service: nginx, job: nginx, host: b1}
             exp_annotations:
-              summary: "nginx on b1 has not answered for 2 minutes"
+              summary: "nginx on b1 has not responded for 2 minutes"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown

@@ -35,8 +35,8 @@ OWN_LABS = {
 def new_lab(name: str, *options: str) -> Iterator[RunningLab]:
     """Create a separate lab for tests that would disturb the shared one. options: variables for `make lab`."""
 
-    def make(verb: str, *options: str) -> None:
-        subprocess.run(["make", verb, f"LAB={name}", *options], cwd=ROOT, check=True)
+    def make(target: str, *options: str) -> None:
+        subprocess.run(["make", target, f"LAB={name}", *options], cwd=ROOT, check=True)
 
     make("lab-down")  # clean up after a killed run
     make("lab", *options)

@@ -135,7 +135,7 @@ class Newcomer:
     lab: RunningLab
     directory: Path
     terminal: Terminal
-    said: dict[str, str] = field(default_factory=dict)
+    outputs: dict[str, str] = field(default_factory=dict)
 
     def follow(self, page: str) -> None:
         """Follow a page's instructions. A failed command fails the test with its output."""
@@ -148,9 +148,9 @@ class Newcomer:
                 if path.parent.name == "all":
                     shutil.copy(CONTAINERS, path.parent / "containers.yml")
             else:
-                status, self.said[text] = self.terminal.type(text)
-                assert status == 0, f"{''.join(before[-3:])}$ {text}\n{self.said[text]}"
-                before.append(f"$ {text}\n{self.said[text][-300:]}")
+                status, self.outputs[text] = self.terminal.type(text)
+                assert status == 0, f"{''.join(before[-3:])}$ {text}\n{self.outputs[text]}"
+                before.append(f"$ {text}\n{self.outputs[text][-300:]}")
 
 
 @pytest.fixture(scope="session")

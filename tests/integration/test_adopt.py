@@ -51,6 +51,7 @@ PREPARATION = instructions(
 
 @pytest.fixture(scope="module")
 def existing_lab() -> Iterator[RunningLab]:
+    assert PREPARATION, "the commands were not found in docs/operations/assess.md"
     with new_lab("adopt", "LIVED=1") as lab:
         for _, command in PREPARATION:
             assert_succeeded(lab.command("sh", "-c", command.replace(".lab/holdfast", str(lab.lab.home)), LAB=lab.name))
@@ -63,7 +64,8 @@ def deploy(lab: RunningLab, *arguments: str) -> subprocess.CompletedProcess[str]
     wiki = {"port": 8080, "protocol": "tcp", "sources": [lab.address("app-c1")]}
     return lab.play(
         ROOT / "playbooks/site.yml", "--tags", "base,etcd,backup_store,postgresql,redis",
-        "-e", "site_adopt=data-a1/postgresql,data-b1/redis", "-e", "site_confirm_data_loss=data-c1/firewall,data-c1/etcd",
+        "-e", "site_adopt=data-a1/postgresql,data-b1/redis",
+        "-e", "site_confirm_data_loss=data-c1/firewall,data-c1/etcd",
         "-e", json.dumps({"base_firewall_flows": [wiki]}),
         *arguments,
     )  # fmt: skip
@@ -73,8 +75,8 @@ def test_existing_etcd_is_not_replaced_without_data_loss_confirmation(existing_l
     refused = deploy(existing_lab, "-e", "site_confirm_data_loss=data-c1/firewall")
     assert refused.returncode != 0
     output = " ".join(refused.stdout.split())
-    assert "Etcd has data here that are not ours: /var/lib/etcd/default, " in output
-    assert "run again with site_confirm_data_loss=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in output
+    assert "Etcd has unmanaged data on this host: /var/lib/etcd/default, " in output
+    assert "rerun with site_confirm_data_loss=data-c1/etcd (holdfast: --confirm-data-loss data-c1/etcd)" in output
     assert "--confirm-data-loss data-c1/firewall" not in output
     assert existing_lab.run("data-c1", COUNT_ETCD_KEYS) == ALL_ETCD_KEYS
 
@@ -86,8 +88,9 @@ def test_refused_adoption_reports_reasons_and_leaves_servers_running(existing_la
     )
     refused = deploy(existing_lab)
     assert refused.returncode != 0
-    assert "nothing was changed, because it has tablespaces, fast: " in refused.stdout
-    assert "members lack what its databases need (data-b1: de_DE.utf8; data-c1: de_DE.utf8)" in refused.stdout
+    assert "nothing was changed, because it has tablespaces (fast): " in refused.stdout
+    missing = "(data-b1: de_DE.utf8; data-c1: de_DE.utf8)"
+    assert f"members lack locales or extensions that its databases need {missing}" in refused.stdout
     assert existing_lab.run("data-a1", COUNT_ORDERS) == "1000\n"
     assert existing_lab.run("data-b1", "redis-cli dbsize") == "1000\n"
     existing_lab.run("data-a1", f"{command_line} 'DROP TABLESPACE fast'")

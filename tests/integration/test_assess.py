@@ -35,22 +35,26 @@ def report(existing_lab: RunningLab) -> str:
 @pytest.mark.parametrize(
     ("effect", "host", "finding"),
     [
-        ("lost", "data-a1", "postgres listens on 5432, where PostgreSQL has to"),
-        ("lost", "data-a1", "PostgreSQL has data here that are not ours: /var/lib/postgresql/17/main, .*MB"),
-        ("lost", "data-b1", "redis-server listens on 6379, where Redis has to"),
-        ("lost", "data-b1", "Redis has data here that are not ours: /var/lib/redis, "),
-        ("lost", "data-c1", "table ip nat of /etc/nftables.conf, .* its translation of addresses too"),
-        ("in the way", "data-c1", "the firewall table inet filter drops what it does not know"),
-        ("in the way", "data-c1", r"connections to .* leave by 10\.\d+\.3\.77, not by 10\.\d+\.3\.11"),
-        ("in the way", "app-c1", "the firewall table ip filter drops what it does not know"),
-        ("the host", "app-c1", "its rules of sudo have a mistake: /etc/sudoers.d/web: bad permissions"),
+        ("lost", "data-a1", "postgres listens on 5432, which PostgreSQL needs"),
+        ("lost", "data-a1", "PostgreSQL has unmanaged data on this host: /var/lib/postgresql/17/main, .*MB"),
+        ("lost", "data-b1", "redis-server listens on 6379, which Redis needs"),
+        ("lost", "data-b1", "Redis has unmanaged data on this host: /var/lib/redis, "),
+        ("lost", "data-c1", "table ip nat in /etc/nftables.conf, .* including its NAT rules"),
+        ("in the way", "data-c1", "the firewall table inet filter drops traffic by default"),
+        ("in the way", "data-c1", r"connections to .* come from 10\.\d+\.3\.77, not 10\.\d+\.3\.11"),
+        ("in the way", "app-c1", "the firewall table ip filter drops traffic by default"),
+        ("the host", "app-c1", "the sudoers configuration has an error: /etc/sudoers.d/web: bad permissions"),
         ("closed", "app-c1", "tcp 80 of nginx"),
         ("replaced", "app-c1", "/etc/hosts, without erp.example.org erp"),
         ("replaced", "data-c1", "/etc/nftables.conf$"),
         ("closed", "backup-b1", "tcp 8080 of docker-proxy"),
-        ("in the way", "spare-b1", r"can't be looked at: .*Permission denied.*\n.*Where only root may, make a user"),
+        (
+            "in the way",
+            "spare-b1",
+            r"cannot be inspected: .*Permission denied.*\n.*If only root can log in, create a user",
+        ),
         ("new", "app-c1", "Base$"),
-        ("the host", "app-c1", "Debian .*, language de_DE.UTF-8, cloud-init, http_proxy$"),
+        ("the host", "app-c1", "Debian .*, locale de_DE.UTF-8, cloud-init, http_proxy$"),
     ],
 )
 def test_assessment_reports_each_finding(report: str, effect: str, host: str, finding: str) -> None:
@@ -79,7 +83,7 @@ def test_inaccessible_host_is_reported_with_reason_and_remedy(
         existing_lab.play(ROOT / "playbooks/assess.yml", "--limit", "backup-a1", "-e", f"ansible_user={user}")
     )
     assert re.search(
-        rf"^in the way +backup-a1 +can't be looked at: .*{reason}.*\n +-> .*{remedy}", report, re.MULTILINE
+        rf"^in the way +backup-a1 +cannot be inspected: .*{reason}.*\n +-> .*{remedy}", report, re.MULTILINE
     ), report
 
 
@@ -88,7 +92,7 @@ def test_deployment_refuses_data_loss_before_its_first_change(existing_lab: Runn
     assert result.returncode != 0
     assert "nothing was changed: " in result.stdout
     for name in ("data-a1/postgresql", "data-b1/redis", "data-c1/firewall", "app-c1/firewall"):
-        assert f"run again with site_confirm_data_loss={name} (holdfast: --confirm-data-loss {name})" in result.stdout
+        assert f"rerun with site_confirm_data_loss={name} (holdfast: --confirm-data-loss {name})" in result.stdout
     assert " changed " not in result.stdout.partition("\nservice ")[0]
     assert not list((existing_lab.lab.home / "secrets").iterdir())
     assert existing_lab.run("data-b1", "ls -d /var/lib/holdfast /etc/holdfast; true") == ""
@@ -110,8 +114,8 @@ def test_existing_servers_survive_deployment_of_the_base_role(existing_lab: Runn
 def test_host_with_only_a_root_password_can_be_assessed(existing_lab: RunningLab) -> None:
     login = ("-e", "ansible_user=root", "--connection-password-file", str(existing_lab.lab.home / PASSWORD))
     report = assert_succeeded(existing_lab.play(ROOT / "playbooks/assess.yml", "--limit", "spare-b1", *login))
-    assert "root logs in, who may not afterwards" in report
-    assert "root logs in with a password, which sshd takes no more" in report
+    assert "the run logs in as root, and root login will be disabled" in report
+    assert "root logs in with a password, which sshd will no longer accept" in report
 
 
 @pytest.mark.parametrize(
@@ -122,6 +126,6 @@ def test_operations_refuse_to_treat_an_unmanaged_server_as_a_member(
 ) -> None:
     result = existing_lab.make(*arguments)
     assert result.returncode != 0
-    assert "the data in /var/lib/redis are of a server that the site has not set up" in result.stdout
+    assert "the data in /var/lib/redis belongs to a server that the site does not manage" in result.stdout
     assert "Record the start" not in result.stdout
     assert existing_lab.run("data-b1", "redis-cli dbsize") == "1000\n"

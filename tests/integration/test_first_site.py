@@ -17,14 +17,14 @@ EXCLUDED = (".ansible", ".cache", ".ci", ".config", ".git", ".lab", ".venv", "co
 
 
 def test_first_site_deploys_idempotently_without_warnings(newcomer: Newcomer) -> None:
-    runs = [output for command, output in newcomer.said.items() if command.startswith("ansible-playbook")]
+    runs = [output for command, output in newcomer.outputs.items() if command.startswith("ansible-playbook")]
     changes = [int(re.findall(r"^total +5 +(\d+)", output, re.MULTILINE)[0]) for output in runs]
     assessed, check, first, verify, second_run = changes
     assert check > 0
     assert first > 0
     assert (assessed, verify, second_run) == (0, 0, 0)
     # ssh-copy-id warns if root already has the key, and ansible-galaxy warns about leftovers of an earlier collection.
-    combined_output = "".join(output for command, output in newcomer.said.items() if "ssh-copy-id" not in command)
+    combined_output = "".join(output for command, output in newcomer.outputs.items() if "ssh-copy-id" not in command)
     assert re.findall(r"WARNING(?!\]: Collection at '\S+/holdfast/platform').*", combined_output) == []
 
 
@@ -65,7 +65,7 @@ def test_each_playbook_resolves_by_its_fully_qualified_name(newcomer: Newcomer) 
 def test_custom_role_is_deployed_as_a_service_of_the_site(newcomer: Newcomer) -> None:
     """Follows docs/own-services.md. The tests above cover the site without the custom service."""
     newcomer.follow((ROOT / "docs/own-services.md").read_text(encoding="utf-8"))
-    second_run = newcomer.said["ansible-playbook holdfast.platform.site"]
+    second_run = newcomer.outputs["ansible-playbook holdfast.platform.site"]
     assert re.findall(r"^(shop|total) +\d +(\d+)", second_run, re.MULTILINE) == [("shop", "0"), ("total", "0")]
     probe = (
         "import ssl, urllib.request as u; trust = ssl.create_default_context(cafile='/etc/holdfast/ca.crt');"

@@ -163,7 +163,7 @@ def test_only_one_of_two_checkouts_can_claim_a_lab_name(tmp_path: Path) -> None:
         runs = [subprocess.Popen([*argv, "up"], cwd=CHECKOUT, env=e, stderr=subprocess.PIPE) for e in environments]
         exit_codes = {run.communicate(timeout=300)[1].decode(): run.returncode for run in runs}
         assert sorted(exit_codes.values()) == [0, 1], exit_codes
-        assert "a lab 'lab-test-3' is up already, that of" in next(text for text, code in exit_codes.items() if code)
+        assert "a lab 'lab-test-3' is already running from" in next(text for text, code in exit_codes.items() if code)
     finally:
         for environment in environments:
             subprocess.run([*argv, "down"], cwd=CHECKOUT, env=environment, check=True, capture_output=True)
@@ -197,7 +197,7 @@ def test_partition_stalls_open_connections_and_healing_resumes_them() -> None:
     assert not can_connect("data-a1", "data-b1")
     assert not can_connect("data-b1", "data-c1")
     assert can_connect("data-a1", "data-c1")
-    assert "zone cut off (both)" in make("lab-status")
+    assert "zone partitioned (both)" in make("lab-status")
     make("zone-heal", "ZONE=b")
     assert can_connect("data-a1", "data-b1")
     eventually(lambda: int(run_on("data-b1", "stat -c %s /tmp/stream")) > sizes[0], 30, "the stream resumes")

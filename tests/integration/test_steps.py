@@ -135,7 +135,11 @@ def test_member_starts_once_and_reloads_or_restarts_on_request(lab: RunningLab, 
 
 @pytest.mark.parametrize(
     ("unit", "reason"),
-    [("steps-bad", "no such luck"), ("steps-idle", "does not run"), ("steps-missing", "does not exist")],
+    [
+        ("steps-bad", "no such luck"),
+        ("steps-idle", "was started but is not running"),
+        ("steps-missing", "does not exist"),
+    ],
 )
 def test_member_that_fails_to_start_reports_the_reason(step: Step, units: None, unit: str, reason: str) -> None:
     result, _ = step("member", service="steps", units=[f"{unit}.service"])

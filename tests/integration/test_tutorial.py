@@ -30,9 +30,9 @@ OWN_SERVICE = Path(__file__).with_name("ticker")
 
 
 def typed(user: Newcomer, command: str, code: int = 0) -> str:
-    status, user.said[command] = user.terminal.type(command)
-    assert status == code, f"$ {command}\n{user.said[command]}"
-    return user.said[command]
+    status, user.outputs[command] = user.terminal.type(command)
+    assert status == code, f"$ {command}\n{user.outputs[command]}"
+    return user.outputs[command]
 
 
 def status(user: Newcomer, query: str) -> object:
@@ -85,8 +85,8 @@ def test_five_commands_lead_to_a_healthy_site(user: Newcomer) -> None:
     commands = [command for _, command in instructions(DEPLOY)]
     assert commands.index("holdfast status") < 5
     assert typed(user, "id -u").strip() == str(UID)
-    assert "Site north is healthy." in user.said["holdfast status"]
-    assert "warning" not in user.said["holdfast deploy -K"].lower()
+    assert "Site north is healthy." in user.outputs["holdfast status"]
+    assert "warning" not in user.outputs["holdfast deploy -K"].lower()
     tracked = typed(user, "git ls-files | cat").split()
     assert "inventories/north/secrets/pki.yml" in tracked
     assert not [name for name in tracked if re.search(r"\.lock|password", name)]

@@ -184,6 +184,6 @@ def debian(newcomer: Newcomer) -> Iterator[str]:
 def test_site_runs_in_an_execution_environment(newcomer: Newcomer, debian: str) -> None:
     page = (ROOT / "docs/operations/awx.md").read_text(encoding="utf-8")
     newcomer.follow(page.replace("docker.io/library/debian:13", debian))
-    (output,) = [output for command, output in newcomer.said.items() if "--eei" in command]
+    (output,) = [output for command, output in newcomer.outputs.items() if "--eei" in command]
     assert re.findall(r"changed=(\d+)", output) == ["0"] * 5, output
     run_unchanged(newcomer, "ansible-playbook site.yml --tags base,etcd")

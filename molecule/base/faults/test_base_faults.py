@@ -47,7 +47,7 @@ def run(lab: RunningLab, variables: dict[str, object], *options: str) -> subproc
         ({"base_firewall_flows": [{"port": 80, "protocol": "tcp", "sources": ["10.0.0/8/8"]}]}, "10.0.0/8/8"),
         ({"base_ssh_tries": -1}, "sshd -t` exited"),
         ({"base_users": {**NEW_USER, "ada": {"keys": ["not a key"]}}}, "ada.keys[0]"),
-        ({"base_users": {**NEW_USER, "Ada": {"keys": [KEY]}}}, "'Ada' is no user name"),
+        ({"base_users": {**NEW_USER, "Ada": {"keys": [KEY]}}}, "'Ada' is not a valid user name"),
         ({"base_journal_size": "{{ no_such_variable }}"}, "no_such_variable"),
     ],
     ids=[

@@ -138,7 +138,7 @@ def test_jump_host_allows_forwarding(lab: RunningLab, tmp_path: Path) -> None:
     assert banner() == "SSH-"
     refused = run(lab, {"base_ssh_forwarding": False}, "-i", str(inventory))
     assert refused.returncode != 0
-    assert f"base_ssh_forwarding is false for {HOST}, and this run reaches other hosts through it" in refused.stdout
+    assert f"base_ssh_forwarding is false for {HOST}, but this run uses it as a jump host" in refused.stdout
     assert banner() == "SSH-"
     assert_succeeded(run(lab, {}))
     assert banner() == ""

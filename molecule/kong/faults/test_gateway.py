@@ -76,7 +76,7 @@ def test_manually_loaded_configuration_is_reverted(gate: Gateway) -> None:
     assert len(gate.config_hashes()) == 2
     verify = gate.play("verify")
     assert verify.returncode != 0
-    assert "Kong serves another configuration than the declared one" in verify.stdout
+    assert "Kong's running configuration differs from the declared one" in verify.stdout
     assert_succeeded(gate.play("site"))
     assert gate.config_hashes() == before
 

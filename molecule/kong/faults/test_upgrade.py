@@ -42,7 +42,7 @@ def test_rolling_upgrade_drops_no_requests(gate: Gateway) -> None:
     assert set(statuses) == {200}, statuses
     assert all(version.endswith("+lab1") for version in installed_versions(gate).values())
     rerun = gate.play("upgrade")
-    assert "nothing is newer: no member was touched" in assert_succeeded(rerun)
+    assert "no newer packages: no member was changed" in assert_succeeded(rerun)
     assert_unchanged(rerun)
 
 
@@ -52,7 +52,7 @@ def test_upgrade_stops_no_member_while_another_is_down(gate: Gateway) -> None:
     gate.lab.run(down, "systemctl stop kong")
     result = gate.play("upgrade")
     assert result.returncode != 0
-    assert f"{gate.hosts[0]} may not stop now: {down} does not serve" in result.stdout, result.stdout[-3000:]
+    assert f"{gate.hosts[0]} cannot be stopped now: {down} is not ready" in result.stdout, result.stdout[-3000:]
     assert installed_versions(gate) == before
     assert_succeeded(gate.play("site"))
     assert_succeeded(gate.play("upgrade"))

@@ -132,7 +132,7 @@ def test_manual_entities_are_kept_and_manual_changes_are_reverted(gate: Gateway)
     gate.admin(host, "/services/office", {"retries": 0}, "PATCH")
     verify = run(gate, "verify")
     assert verify.returncode != 0
-    assert "Kong serves another configuration than the declared one: service office" in verify.stdout
+    assert "Kong's running configuration differs from the declared one: service office" in verify.stdout
     result = run(gate, "site", "--check")
     assert "service mine" in assert_succeeded(result) + result.stderr
     result = run(gate, "site")
@@ -153,12 +153,12 @@ def test_a_new_route_is_never_served_without_its_plugin(gate: Gateway, tmp_path:
 
 def test_removed_consumer_keeps_its_undeclared_keys(gate: Gateway) -> None:
     host = gate.hosts[0]
-    gate.admin(host, "/consumers/phone/key-auth", {"key": "made-by-a-program"})
+    gate.admin(host, "/consumers/phone/key-auth", {"key": "created-by-a-client"})
     result = run(gate, "site", "-e", json.dumps({"kong_consumers": {"office": {"key": "kong/office"}}}))
     assert "need them: consumer phone" in assert_succeeded(result) + result.stderr
-    assert gate.office(host, "/", "made-by-a-program").status == 200
+    assert gate.office(host, "/", "created-by-a-client").status == 200
     assert gate.office(host, "/", gate.key("phone")).status == 401
-    gate.admin(host, "/consumers/phone/key-auth/made-by-a-program", method="DELETE")
+    gate.admin(host, "/consumers/phone/key-auth/created-by-a-client", method="DELETE")
     assert_succeeded(run(gate, "site"))
 
 

@@ -24,7 +24,7 @@ def run_hybrid(gate: Gateway, name: str = "site", *options: str, **more: Any) ->
 
 
 @pytest.fixture(autouse=True, scope="module")
-def _led(gate: Gateway) -> Iterator[None]:
+def _hybrid_mode(gate: Gateway) -> Iterator[None]:
     """Enable hybrid mode for the tests in this module."""
     assert_succeeded(run_hybrid(gate))
     yield

@@ -25,7 +25,7 @@ MODULES = ("diff", "engine", "files", "plan", "sandbox", "store", "watch", "wire
 
 SERVICE = """\
 [Unit]
-Description=Take back bundle {name}, which nobody has confirmed
+Description=Roll back the unconfirmed change to bundle {name}
 ConditionPathExists={journal}
 
 [Service]
@@ -37,7 +37,7 @@ RestartSec=5s
 
 TIMER = """\
 [Unit]
-Description=Take back bundle {name} unless it is confirmed
+Description=Roll back bundle {name} unless the change is confirmed
 
 [Timer]
 OnActiveSec={seconds}s

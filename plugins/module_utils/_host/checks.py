@@ -17,21 +17,22 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 @dataclass(frozen=True)
 class Check:
-    """A command, and a regular expression that a line of its output must match. `says` is the failure message."""
+    """A command, and a regular expression that a line of its output must match."""
 
     argv: tuple[str, ...]
     expect: str
-    says: str
+    failure_message: str
 
 
 def evaluate_check(check: Check, done: CommandResult | str) -> str:
     """Return a check's failure message, or "" if it passed. `done` is an error string if the command could not run."""
     if isinstance(done, str):
-        return f"{check.says}: {done}"
+        return f"{check.failure_message}: {done}"
     if done.status == 0 and re.search(check.expect, done.out, re.MULTILINE):
         return ""
     output = " ".join((done.err if done.status else done.out).split())[:300]
-    return f"{check.says} (`{' '.join(check.argv)}` exited with {done.status} and printed: {output or 'nothing'})"
+    command = " ".join(check.argv)
+    return f"{check.failure_message} (`{command}` exited with {done.status} and printed: {output or 'nothing'})"
 
 
 def evaluate_units(names: Sequence[str], states: str, failed: str, *, any_unit: bool = False) -> list[str]:

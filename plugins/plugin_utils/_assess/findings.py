@@ -50,7 +50,8 @@ def evaluate(wanted: DesiredState, seen: Facts, began: float, ended: float) -> l
     seen: the result of `collect_facts` on the host. began, ended: the controller's Unix time before and after the call.
     """
     checks: Sequence[Callable[[DesiredState, Facts], Iterator[Row]]] = (
-        _port_conflicts, _data, _modified_files, _hosts_entries, _tables, _closed, _addresses, _login, _resolvers, _system, _space,
+        _port_conflicts, _data, _modified_files, _hosts_entries, _tables, _closed, _addresses, _login,
+        _resolvers, _system, _space,
     )  # fmt: skip
     rows = _block_kubernetes_node(wanted, seen, [row for check in checks for row in check(wanted, seen)])
     rows += _clock(seen["time"], began, ended)

@@ -177,9 +177,9 @@ class Bundle:
             "keep": keep,
         }
         request = {"op": "apply", "manifest": manifest, **request}
-        return self.ask(request, contents, check_first=check_first, check_only=check_only, diff=diff)
+        return self.send(request, contents, check_first=check_first, check_only=check_only, diff=diff)
 
-    def ask(
+    def send(
         self,
         request: dict[str, Any],
         contents: Mapping[str, str] | None = None,
@@ -191,7 +191,7 @@ class Bundle:
         payload = {"request": {"name": self.name, **request}, "contents": contents or {}, "diff": diff}
         if check_only or not check_first:
             return dict(self.host.driver("call", {**payload, "check": check_only}))
-        response = self.host.driver("ask", {**payload, "tree": TREE})
+        response = self.host.driver("check_and_apply", {**payload, "tree": TREE})
         predicted, real = response["predicted"], response["real"]
         assert not response["check_touched"], "check mode modified the host"
         for key in ("changed", "paths", "effects", "effect", "drift", "diff", "refused", "validation"):
@@ -200,7 +200,7 @@ class Bundle:
         return dict(real)
 
     def roll_back(self, generation: int | None = None) -> dict[str, Any]:
-        return self.ask({"op": "roll_back", "generation": generation})
+        return self.send({"op": "roll_back", "generation": generation})
 
 
 def file_spec(

@@ -7,7 +7,7 @@
 driver.py call < {"request", "contents": {hash: base64}, "check", "diff"}      -> the result, or {"refused", ...}
 driver.py snapshot < {"tree"}                                                  -> {path: attributes}
 driver.py kill_everywhere < {"tree", "root"}                                   -> {"steps": [...], "wrong": [...]}
-driver.py race < {"tree", "root", "rounds"}                                    -> {"confirmed", "taken_back", "wrong"}
+driver.py race < {"tree", "root", "rounds"}                                    -> {"confirmed", "rolled_back", "wrong"}
 """
 
 from __future__ import annotations
@@ -47,14 +47,14 @@ def snapshot(tree: Path, *, identity: bool = True) -> dict:
     return entries
 
 
-def call(question: dict) -> dict:
+def call(payload: dict) -> dict:
     contents = {}
-    for text in question.get("contents", {}).values():
+    for text in payload.get("contents", {}).values():
         content = wire.Content.of_bytes(base64.b64decode(text))
         contents[content.sha256] = content
     try:
         return engine.run(
-            question["request"], contents, check=question.get("check", False), diff=question.get("diff", False)
+            payload["request"], contents, check=payload.get("check", False), diff=payload.get("diff", False)
         )
     except engine.Refused as refusal:
         return {"refused": str(refusal), **refusal.facts}
@@ -282,7 +282,7 @@ def kill_confirmation(payload: dict) -> dict:
     applied, _ = each_step(lambda: None, change, must_be_old=True)
     confirmed, confirmed_count = each_step(change, lambda: engine.confirm(scene.store, "t"), must_be_old=False)
     sys.stdout = stdout
-    return {"steps": applied, "confirmation": confirmed, "news": confirmed_count, "wrong": errors}
+    return {"steps": applied, "confirmation": confirmed, "confirmed": confirmed_count, "wrong": errors}
 
 
 def kill_roll_back(payload: dict) -> dict:
@@ -342,7 +342,7 @@ def race(payload: dict) -> dict:
 
         actions = {
             "confirm": lambda txid=txid: engine.confirm(scene.store, txid),
-            "take back": lambda txid=txid: engine.take_back("scene", txid, scene.root),
+            "roll back": lambda txid=txid: engine.take_back("scene", txid, scene.root),
         }
         order = sorted(actions, reverse=bool(number % 2))
         children = {name: contender(actions[name]) for name in order}
@@ -352,17 +352,17 @@ def race(payload: dict) -> dict:
         same = snapshot(scene.tree) == exact
         confirmed += won
         rolled_back += not won
-        if codes["take back"] or won != (current == 2) or won == same or scene.store.journal():
+        if codes["roll back"] or won != (current == 2) or won == same or scene.store.journal():
             errors.append(f"round {number}: confirmed={won}, generation {current}, old files {same}")
-    return {"confirmed": confirmed, "taken_back": rolled_back, "wrong": errors}
+    return {"confirmed": confirmed, "rolled_back": rolled_back, "wrong": errors}
 
 
 if __name__ == "__main__":
     store.LOCK_WAIT = 1.0
     actions = {
         "call": call,
-        "ask": check_and_apply,
-        "snapshot": lambda question: snapshot(Path(question["tree"]), identity=False),
+        "check_and_apply": check_and_apply,
+        "snapshot": lambda payload: snapshot(Path(payload["tree"]), identity=False),
         "kill_everywhere": kill_everywhere,
         "kill_confirmation": kill_confirmation,
         "kill_roll_back": kill_roll_back,

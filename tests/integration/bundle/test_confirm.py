@@ -71,7 +71,7 @@ def test_change_that_blocks_new_ssh_connections_is_rolled_back(project: Project,
     assert run.code != 0
     assert run.result["rolled_back"] is True
     assert run.result["changed"] is False
-    assert "the host took the change back: nobody confirmed it in time" in run.result["msg"]
+    assert "the host rolled back the change: nobody confirmed it in time" in run.result["msg"]
     assert host.snapshot() == before
     assert DROP_NEW_SSH not in host.run("nft list table inet holdfast_test")
     assert_no_pending_rollback(host)

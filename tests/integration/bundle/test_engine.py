@@ -153,7 +153,7 @@ def test_old_generations_are_pruned_and_kept_ones_can_be_restored(bundle: Bundle
     assert changes(rollback) == {A: "content", f"{TREE}/two": "created", f"{TREE}/three": "removed"}
     assert host.read(A) == "two"
     assert "has no generation before 2" in bundle.roll_back()["refused"]
-    assert "generation 1 of bundle test is not kept; there are: 2, 3" in bundle.roll_back(1)["refused"]
+    assert "generation 1 of bundle test is not available; available: 2, 3" in bundle.roll_back(1)["refused"]
     assert not bundle.roll_back(2)["changed"]
     assert bundle.roll_back(3)["generation"] == 3
     assert bundle.apply({A: "four"}, keep=2)["generation"] == 4
@@ -165,7 +165,7 @@ def test_rollback_to_generation_zero_restores_preexisting_files(bundle: Bundle, 
     before = host.snapshot()
     for text in ("one", "two", "three"):
         bundle.apply({A: text, B: text}, keep=1)
-    assert "generation: 0 brings back what others had in its places" in bundle.roll_back()["refused"]
+    assert "generation: 0 restores the files that the bundle replaced" in bundle.roll_back()["refused"]
     assert changes(bundle.roll_back(0)) == {A: "content,mode,owner", B: "removed"}
     assert host.snapshot() == before
     host.write(A, "theirs, newer")
@@ -178,7 +178,7 @@ def test_rollback_to_a_corrupt_generation_is_refused(bundle: Bundle, host: Host)
     bundle.apply({A: "one"})
     bundle.apply({A: "two"})
     host.run("for f in /var/lib/holdfast/bundles/test/objects/*; do if grep -q one $f; then printf bad > $f; fi; done")
-    assert "damaged" in bundle.roll_back()["refused"]
+    assert "missing or corrupt" in bundle.roll_back()["refused"]
     assert host.read(A) == "two"
 
 
@@ -199,13 +199,13 @@ def test_parent_directory_may_be_a_symlink(bundle: Bundle, host: Host) -> None:
 @pytest.mark.parametrize(
     ("setup_command", "reason"),
     [
-        (f"mkdir {A}", f"{A} is a directory; the bundle wants a file there"),
-        (f"mkfifo {A}", f"{A} is a special file; the bundle wants a file there"),
-        (f"touch {TREE}/dir", f"{TREE}/dir has to be a directory, but there is a file in its way"),
-        (f"ln -s nowhere {TREE}/dir", f"{TREE}/dir has to be a directory, but there is a symlink in its way"),
+        (f"mkdir {A}", f"{A} is a directory, but the bundle declares it as a file"),
+        (f"mkfifo {A}", f"{A} is a special file, but the bundle declares it as a file"),
+        (f"touch {TREE}/dir", f"{TREE}/dir must be a directory, but is a file"),
+        (f"ln -s nowhere {TREE}/dir", f"{TREE}/dir must be a directory, but is a symlink"),
         (
             f"mkdir {TREE}/real; ln -s real {TREE}/d",
-            f"{TREE}/d has to be a directory, but there is a symlink in its way",
+            f"{TREE}/d must be a directory, but is a symlink",
         ),
     ],
 )
@@ -243,7 +243,8 @@ def test_drift_is_refused_undone_or_adopted(bundle: Bundle, host: Host) -> None:
 def test_two_bundles_cannot_own_one_path(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a"}, directories={f"{TREE}/d": {"mode": 0o750}})
     other = Bundle(host, "test-other")
-    assert f"{A} belongs to bundle test already; bundle test-other can't own it too" in other.apply({A: "x"})["refused"]
+    refused = other.apply({A: "x"})["refused"]
+    assert f"{A} already belongs to bundle test; bundle test-other cannot also own it" in refused
     assert "belongs to bundle test" in other.apply({}, directories={f"{TREE}/d": {"mode": 0o700}})["refused"]
     assert other.apply({B: "b"}, directories={f"{TREE}/d": {"mode": 0o750}})["changed"]
 
@@ -357,7 +358,7 @@ def test_sigkill_while_awaiting_confirmation_is_recovered(host: Host) -> None:
     report = host.driver("kill_confirmation", {"tree": "/dev/shm/tree", "root": "/dev/shm/state"})
     assert report["wrong"] == []
     assert {"arm the timer", "confirming begins", "activate true"} <= set(report["steps"])
-    assert 0 < report["news"] < len(report["confirmation"])
+    assert 0 < report["confirmed"] < len(report["confirmation"])
 
 
 def test_sigkill_during_rollback_is_recovered(host: Host) -> None:
@@ -369,7 +370,7 @@ def test_sigkill_during_rollback_is_recovered(host: Host) -> None:
 def test_race_between_confirmation_and_timer_has_one_winner(host: Host) -> None:
     report = host.driver("race", {"tree": "/dev/shm/tree", "root": "/dev/shm/state", "rounds": 40})
     assert report["wrong"] == []
-    assert report["confirmed"] + report["taken_back"] == 40
+    assert report["confirmed"] + report["rolled_back"] == 40
 
 
 def test_sigterm_aborts_the_transaction_without_changes(bundle: Bundle, host: Host) -> None:

@@ -69,7 +69,7 @@ def test_broken_template_fails_before_anything_is_sent(project: Project, host: H
     run = project.play()
     assert run.code != 0
     assert f"templates{TREE}/broken.j2 for {TREE}/broken" in run.result["msg"]
-    assert "Nothing has been sent to the host" in run.result["msg"]
+    assert "Nothing was sent to the host" in run.result["msg"]
     assert host.snapshot() == {}
 
 

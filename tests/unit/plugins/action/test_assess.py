@@ -73,10 +73,10 @@ def test_custom_service_is_assessed_without_changes_to_the_collection(run: Run, 
         port = server.getsockname()[1]
         result = run(ROOT / "playbooks/assess.yml", port)
     assert result.returncode == 0, result.stdout + result.stderr
-    assert re.search(rf"^lost +here +python\S* listens on {port}, where Shop has to$", result.stdout, re.MULTILINE)
-    assert f"Shop has data here that are not ours: {tmp_path}, " in result.stdout
+    assert re.search(rf"^lost +here +python\S* listens on {port}, which Shop needs$", result.stdout, re.MULTILINE)
+    assert f"Shop has unmanaged data on this host: {tmp_path}, " in result.stdout
     assert "Shop: the host has " in result.stdout
-    assert "MiB of memory; 65536 are needed" in result.stdout
+    assert "MiB of memory; 65536 MiB is required" in result.stdout
     assert re.search("^new +here +Shop$", result.stdout, re.MULTILINE)
 
 
@@ -84,8 +84,8 @@ def test_listener_on_a_port_the_site_does_not_use_is_no_conflict(run: Run, monke
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"].replace("{port}", "{port}, beside: [redis]"))
     with socket.create_server(("127.0.0.1", 0)) as server:
         outcome = run(ROOT / "playbooks/assess.yml", server.getsockname()[1]).stdout
-    assert "where Shop has to" not in outcome
-    assert "Shop has data here" in outcome
+    assert "which Shop needs" not in outcome
+    assert "Shop has unmanaged data" in outcome
 
 
 def test_service_without_a_bundle_is_not_assessed(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -105,13 +105,13 @@ def test_deployment_over_existing_data_needs_data_loss_confirmation(run: Run, tm
     (tmp_path / "site.json").write_text(json.dumps(plays), encoding="utf-8")
     refused = run(tmp_path / "site.json", 1)
     assert refused.returncode != 0
-    assert "nothing was changed: here/shop: Shop has data here that are not ours" in refused.stdout
-    assert "run again with site_confirm_data_loss=here/shop (holdfast: --confirm-data-loss here/shop)" in refused.stdout
-    assert "Create the secrets that are missing" not in refused.stdout
+    assert "nothing was changed: here/shop: Shop has unmanaged data on this host" in refused.stdout
+    assert "rerun with site_confirm_data_loss=here/shop (holdfast: --confirm-data-loss here/shop)" in refused.stdout
+    assert "Generate the missing secrets" not in refused.stdout
     outcome = run(tmp_path / "site.json", 1, "--extra-vars", "site_confirm_data_loss=here/shop", "--check")
-    assert "Create the secrets that are missing" in outcome.stdout
+    assert "Generate the missing secrets" in outcome.stdout
     assert re.search("^in the way +here +Shop: the host has ", outcome.stdout, re.MULTILINE)
-    assert "has data here" not in outcome.stdout
+    assert "has unmanaged data" not in outcome.stdout
 
 
 def test_deployment_continues_when_existing_data_is_adopted(
@@ -119,18 +119,20 @@ def test_deployment_continues_when_existing_data_is_adopted(
 ) -> None:
     monkeypatch.setitem(ROLE, "tasks/main.yml", ROLE["tasks/main.yml"] + " # {{{{ site_adopt }}}}")
     refused = run(ROOT / "playbooks/site.yml", 1)
-    assert "with site_adopt=here/shop (holdfast: --adopt here/shop) the site has its data; only when " in refused.stdout
+    advice = "use site_adopt=here/shop (holdfast: --adopt here/shop) to adopt its data into the site"
+    assert f"{advice}; to confirm this permanent loss" in refused.stdout
     outcome = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", "site_adopt=here/shop", "--check")
-    assert "Create the secrets that are missing" in outcome.stdout
-    assert "has data here" not in outcome.stdout
+    assert "Generate the missing secrets" in outcome.stdout
+    assert "has unmanaged data" not in outcome.stdout
 
 
 def test_deployment_is_refused_when_the_mirror_lacks_a_binary(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "binaries: [jaeger]\n")
     options = ("--extra-vars", "mirror_directory=/nonexistent site_confirm_data_loss=here/shop")
     refused = run(ROOT / "playbooks/site.yml", 1, *options)
-    assert "nothing was changed: the mirror has no jaeger for Shop; fill it: `holdfast mirror jaeger`" in refused.stdout
-    assert "Create the secrets that are missing" not in refused.stdout
+    remedy = "populate the mirror: `holdfast mirror jaeger`"
+    assert f"nothing was changed: the mirror has no jaeger for Shop; {remedy}" in refused.stdout
+    assert "Generate the missing secrets" not in refused.stdout
     outcome = run(ROOT / "playbooks/assess.yml", 1, *options).stdout
     assert re.search("^in the way +here +the mirror has no jaeger for Shop$", outcome, re.MULTILINE), outcome
     skipped_output = run(ROOT / "playbooks/assess.yml", 1, "--tags", "base", "--skip-tags", "shop").stdout

@@ -150,11 +150,11 @@ def test_plan_lists_the_steps_to_reach_the_desired_state(
 @pytest.mark.parametrize(
     ("host", "message"),
     [
-        ({"/etc/x": directory(), A: directory()}, "/etc/x/a is a directory; the bundle wants a file there"),
+        ({"/etc/x": directory(), A: directory()}, "/etc/x/a is a directory, but the bundle declares it as a file"),
         ({"/etc/x": directory(), A: {"type": "other"}}, "/etc/x/a is a special file"),
-        ({"/etc/x": file()}, "/etc/x has to be a directory, but there is a file in its way"),
-        ({"/etc/x": link(), "/etc/x/": file()}, "/etc/x has to be a directory, but there is a symlink in its way"),
-        ({"/etc/x": link()}, "/etc/x has to be a directory, but there is a symlink in its way"),
+        ({"/etc/x": file()}, "/etc/x must be a directory, but is a file"),
+        ({"/etc/x": link(), "/etc/x/": file()}, "/etc/x must be a directory, but is a symlink"),
+        ({"/etc/x": link()}, "/etc/x must be a directory, but is a symlink"),
     ],
 )
 def test_plan_refuses_a_conflicting_file_type(host: dict[str, Any], message: str) -> None:

@@ -27,7 +27,7 @@ def test_request_and_contents_survive_a_round_trip(blobs: list[bytes], tmp_path:
 
 @pytest.mark.parametrize("text", ["", "not base64!", "AAAA", "eJwDAAAAAAE="])
 def test_corrupt_payload_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match="damaged on its way"):
+    with pytest.raises(ValueError, match="corrupted in transit"):
         wire.unpack(text)
 
 

@@ -19,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.checks imp
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult
 
-SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd takes passwords")
+SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd accepts passwords")
 
 
 @pytest.mark.parametrize(
@@ -29,14 +29,14 @@ SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd takes passwor
         (CommandResult(0, "passwordauthentication no", "a warning"), ""),
         (
             CommandResult(0, "port 22\n  passwordauthentication no\n", ""),
-            "sshd takes passwords (`sshd -T` ended with 0 and said: port 22 passwordauthentication no)",
+            "sshd accepts passwords (`sshd -T` exited with 0 and printed: port 22 passwordauthentication no)",
         ),
-        (CommandResult(0, "", ""), "sshd takes passwords (`sshd -T` ended with 0 and said: nothing)"),
+        (CommandResult(0, "", ""), "sshd accepts passwords (`sshd -T` exited with 0 and printed: nothing)"),
         (
             CommandResult(255, "passwordauthentication no\n", "no hostkeys\nat all\n"),
-            "sshd takes passwords (`sshd -T` ended with 255 and said: no hostkeys at all)",
+            "sshd accepts passwords (`sshd -T` exited with 255 and printed: no hostkeys at all)",
         ),
-        ("sshd -T: no end after 30 s", "sshd takes passwords: sshd -T: no end after 30 s"),
+        ("sshd -T: timed out after 30 s", "sshd accepts passwords: sshd -T: timed out after 30 s"),
     ],
 )
 def test_check_fails_on_unmatched_output_exit_status_or_timeout(done: CommandResult | str, message: str) -> None:
@@ -57,8 +57,8 @@ FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded fail
         (["a", "b"], "active\nactive\n", "", []),
         (["a", "b"], "active\nactivating\n", "", ["b is activating"]),
         (["a", "b"], "inactive\nfailed\n", "", ["a is inactive", "b is failed"]),
-        pytest.param(["a", "b"], "active\n", "", ["b is in no known state"], id="systemctl printed too few states"),
-        pytest.param(["a"], "", "", ["a is in no known state"], id="systemctl printed nothing"),
+        pytest.param(["a", "b"], "active\n", "", ["b is in an unknown state"], id="systemctl printed too few states"),
+        pytest.param(["a"], "", "", ["a is in an unknown state"], id="systemctl printed nothing"),
         pytest.param(["a"], "active\n", FAILED, [], id="units of other services"),
         pytest.param(["backup.timer"], "active\n", FAILED, ["backup.service has failed"], id="a timer's service"),
         pytest.param(["backup.service"], "failed\n", FAILED, ["backup.service is failed"], id="reported once"),
@@ -115,7 +115,7 @@ def test_sysctl_is_read_by_key_or_glob(key: str, value: str | None) -> None:
     [
         (("true",), CommandResult(0, "", "")),
         (("false",), CommandResult(1, "", "")),
-        (("holdfast-none",), "holdfast-none: the program is not installed on this host"),
+        (("holdfast-none",), "holdfast-none: the command is not installed on this host"),
     ],
 )
 def test_attempt_returns_the_command_result_or_an_error_message(
@@ -132,9 +132,9 @@ DATES = "notBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Apr  1 00:00:00 2026 GMT\n
     [
         (1, CommandResult(0, DATES, ""), ""),
         (74, CommandResult(0, DATES, ""), ""),
-        (76, CommandResult(0, DATES, ""), "x.crt ends on Apr  1 00:00:00 2026 GMT: run the site, which renews it"),
-        (91, CommandResult(0, DATES, ""), "x.crt ended on Apr  1 00:00:00 2026 GMT: run the site, which renews it"),
-        (1, CommandResult(1, "", "Could not find\ncertificate"), "x.crt can't be read: Could not find certificate"),
+        (76, CommandResult(0, DATES, ""), "x.crt expires on Apr  1 00:00:00 2026 GMT: deploy the site to renew it"),
+        (91, CommandResult(0, DATES, ""), "x.crt expired on Apr  1 00:00:00 2026 GMT: deploy the site to renew it"),
+        (1, CommandResult(1, "", "Could not find\ncertificate"), "x.crt cannot be read: Could not find certificate"),
     ],
 )
 def test_expiring_expired_or_unreadable_certificate_is_reported(day: int, done: CommandResult, message: str) -> None:

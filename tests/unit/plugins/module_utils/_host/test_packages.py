@@ -151,9 +151,9 @@ def test_symlinked_policy_is_restored_as_a_symlink(policy: Path, tmp_path: Path)
     [
         pytest.param({}, "", id="no data yet"),
         pytest.param({"17": "17\n"}, "", id="same version"),
-        pytest.param({"17": "17\n", "18": "18\n"}, r"18/holdfast/PG_VERSION says 18", id="newer version alongside"),
+        pytest.param({"17": "17\n", "18": "18\n"}, r"18/holdfast/PG_VERSION contains 18", id="newer version alongside"),
         pytest.param(
-            {"15": "15\n"}, r"^postgresql_version is 17, and .*15/holdfast/PG_VERSION says 15", id="older version"
+            {"15": "15\n"}, r"^postgresql_version is 17, but .*15/holdfast/PG_VERSION contains 15", id="older version"
         ),
     ],
 )
@@ -184,7 +184,7 @@ def test_mount_point_without_data_is_refused_as_data_directory(tmp_path: Path, m
     (data_dir / "lost+found").mkdir(parents=True)
     monkeypatch.setattr("os.path.ismount", lambda path: path == str(data_dir))
     arguments = {"files": f"{tmp_path}/*/holdfast/PG_VERSION", "version": "17", "key": "postgresql_version"}
-    with pytest.raises(Failed, match=f"{data_dir} is a mount point, .* mount that disk at {tmp_path}$"):
+    with pytest.raises(Failed, match=f"{data_dir} is a mount point and .* mount that disk at {tmp_path}$"):
         packages.check_data_version(**arguments)
     (data_dir / "PG_VERSION").write_text("17\n", encoding="utf-8")
     assert packages.check_data_version(**arguments)

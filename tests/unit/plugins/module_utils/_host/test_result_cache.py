@@ -69,12 +69,12 @@ CHANGES: dict[str, Callable[[Path], object]] = {
     "the same content in another file": lambda etc: replace(etc / "main.conf"),
     "mode": lambda etc: (etc / "main.conf").chmod(0o600),
     "a file is gone": lambda etc: (etc / "main.conf").unlink(),
-    "a link leads elsewhere": lambda etc: retarget_symlink(etc / "link.conf"),
+    "symlink target": lambda etc: retarget_symlink(etc / "link.conf"),
     "a directory's mode": lambda etc: etc.chmod(0o700),
     "a file instead of a directory": lambda etc: replace_directory_with_file(etc / "conf.d"),
-    "something came where nothing was": lambda etc: (etc / "journal.json").write_text("{}"),
-    "something more matches a pattern": lambda etc: (etc / "new.conf").touch(),
-    "something came into a directory that is watched for it": lambda etc: (etc / "conf.d/b.conf").touch(),
+    "an absent path is created": lambda etc: (etc / "journal.json").write_text("{}"),
+    "a new file matches a pattern": lambda etc: (etc / "new.conf").touch(),
+    "a new file in a watched directory": lambda etc: (etc / "conf.d/b.conf").touch(),
 }  # fmt: skip
 
 

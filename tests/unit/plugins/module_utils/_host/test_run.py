@@ -59,12 +59,12 @@ def test_nonzero_exit_fails_with_status_and_output(script: str, message: str) ->
 
 
 def test_command_fails_after_the_timeout() -> None:
-    with pytest.raises(Failed, match=r"^sleep 9: no end after 0\.1 s$"):
+    with pytest.raises(Failed, match=r"^sleep 9: timed out after 0\.1 s$"):
         run(["sleep", "9"], timeout=0.1)
 
 
 def test_missing_binary_is_reported_as_not_installed() -> None:
-    with pytest.raises(Failed, match=r"^holdfast-none --now: the program is not installed on this host$"):
+    with pytest.raises(Failed, match=r"^holdfast-none --now: the command is not installed on this host$"):
         run(["holdfast-none", "--now"])
 
 

@@ -76,7 +76,7 @@ def test_keys_not_listed_by_sshd_are_selected_for_removal() -> None:
             "ssh: connect to host 10.77.1.11 port 22:\nConnection refused",
             "ssh: connect to host 10.77.1.11 port 22: Connection refused",
         ),
-        ("", "ssh ended with 255"),
+        ("", "ssh exited with 255"),
     ],
 )
 def test_host_key_is_verified_when_ssh_reports_permission_denied(stderr: str, expected: str) -> None:

@@ -24,14 +24,14 @@ class Kong(api.KeepAliveClient):
     def __init__(self, *problems: Exception, lacks: str = "") -> None:
         super().__init__(["https://127.0.0.1:8444"])
         self.lacks = lacks
-        self.problems, self.held = list(problems), dict[str, dict[str, dict[str, Any]]]()
+        self.problems, self.entities = list(problems), dict[str, dict[str, dict[str, Any]]]()
 
     def request(self, url: str, path: str, *, method: str = "GET", body: Any = None, timeout: float = 1) -> Any:
         assert (url, timeout) == (self.urls[0], 1)
         kind, _, identity = path.strip("/").partition("?")[0].partition("/")
         if kind == self.lacks:
             raise FailedError("HTTP 404: Not found", 404)
-        entities = self.held.setdefault(kind, {})
+        entities = self.entities.setdefault(kind, {})
         if method == "GET":
             listed = list(entities.values())
             if kind != "consumers" or len(listed) < 2:

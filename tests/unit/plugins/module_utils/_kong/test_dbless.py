@@ -27,14 +27,14 @@ class Kong:
     urls = ("https://127.0.0.1:8444",)
 
     def __init__(self, *responses: Any, after: str = "0" * 32) -> None:
-        self.answers, self.after, self.posts = list(responses), after, 0
+        self.responses, self.after, self.posts = list(responses), after, 0
 
     def request(self, _: str, path: str, *, method: str = "GET", **__: Any) -> Any:
         if method == "GET":
             assert path == "/status"
             return {"configuration_hash": self.after}
         self.posts += 1
-        response = self.answers.pop(0)
+        response = self.responses.pop(0)
         if isinstance(response, Exception):
             raise response
         return response
@@ -83,7 +83,7 @@ def test_lost_response_is_resolved_by_config_hash_without_a_retry() -> None:
     kong = Kong(ResponseLostError("timed out"), after=dbless.config_hash(CONFIG))
     load(kong)
     assert kong.posts == 1
-    with pytest.raises(Failed, match="has not arrived: timed out"):
+    with pytest.raises(Failed, match="the configuration was not loaded: timed out"):
         load(Kong(ResponseLostError("timed out")))
 
 

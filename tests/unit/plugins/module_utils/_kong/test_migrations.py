@@ -33,7 +33,7 @@ def test_migration_status_is_parsed(schema: Schema) -> None:
 
 
 def test_unparsable_status_output_is_quoted_in_the_error() -> None:
-    with pytest.raises(Failed, match="no answer in 'nothing'"):
+    with pytest.raises(Failed, match="no JSON object in the output 'nothing'"):
         migrations.parse_status("nothing")
 
 
@@ -55,15 +55,15 @@ def test_next_migration_step_follows_from_the_schema_state(schema: Schema, finis
 class Kong:
     """Advances one state per migration step. busy: how many times it reports that another node is migrating."""
 
-    def __init__(self, *states: Schema, busy: int = 0, says: str = "") -> None:
-        self.states, self.busy, self.says, self.asked = list(states), busy, says, list[str]()
+    def __init__(self, *states: Schema, busy: int = 0, error: str = "") -> None:
+        self.states, self.busy, self.error, self.commands = list(states), busy, error, list[str]()
 
     def __call__(self, command: str) -> CommandResult:
         if command == "status":
             return CommandResult(0, status_output(self.states[0]), "")
-        self.asked.append(command)
-        if self.says:
-            raise Failed(self.says)
+        self.commands.append(command)
+        if self.error:
+            raise Failed(self.error)
         if self.busy:
             self.busy -= 1
             return CommandResult(0, "aborted: another node is performing database changes", "")
@@ -95,21 +95,21 @@ def test_all_required_migration_steps_are_run(states: list[Schema], finish: bool
 def test_migration_waits_for_the_lock_of_a_killed_migration() -> None:
     kong = Kong(NEW, DONE, busy=30)
     assert migrate(kong) == (["up"], DONE)
-    assert kong.asked == ["up"] * 31
+    assert kong.commands == ["up"] * 31
 
 
 def test_migration_times_out_when_the_lock_is_never_released() -> None:
-    with pytest.raises(Failed, match="kong migrations up: somebody else is at work on the database since 100 s"):
+    with pytest.raises(Failed, match="kong migrations up: another migration still holds the lock after 100 s"):
         migrate(Kong(NEW, busy=100))
 
 
 def test_failed_migration_is_not_retried() -> None:
-    kong = Kong(NEW, says="permission denied for schema public")
+    kong = Kong(NEW, error="permission denied for schema public")
     with pytest.raises(Failed, match="permission denied"):
         migrate(kong)
-    assert kong.asked == ["up"]
+    assert kong.commands == ["up"]
 
 
 def test_migration_step_that_makes_no_progress_fails() -> None:
-    with pytest.raises(Failed, match="done, and due again"):
+    with pytest.raises(Failed, match="completed, but Kong still reports it as required"):
         migrate(Kong(NEW))

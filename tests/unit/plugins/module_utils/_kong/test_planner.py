@@ -57,21 +57,21 @@ class Kong:
     """Stores entities, and adds a default value that is never declared."""
 
     def __init__(self) -> None:
-        self.held: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KINDS}
+        self.entities: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KINDS}
 
-    def take(self, steps: list[Step]) -> None:
+    def execute(self, steps: list[Step]) -> None:
         for step in steps:
-            old = next((item for item in self.held[step.kind] if item["id"] == step.identity), {})
-            kept = [item for item in self.held[step.kind] if item["id"] != step.identity]
+            old = next((item for item in self.entities[step.kind] if item["id"] == step.identity), {})
+            kept = [item for item in self.entities[step.kind] if item["id"] != step.identity]
             if step.body is not None:
                 before = old if step.method == "PATCH" else {"retries": 5, "created_at": 1}
                 kept.append({**before, **copy.deepcopy(dict(step.body))})
-            self.held[step.kind] = kept
+            self.entities[step.kind] = kept
 
-    def bring(self, declared: dict[str, Any]) -> Plan:
-        plan = planner.plan(declared, self.held)
-        self.take([*plan.steps])
-        self.take([*planner.tag_steps(plan, self.held)])
+    def sync(self, declared: dict[str, Any]) -> Plan:
+        plan = planner.plan(declared, self.entities)
+        self.execute([*plan.steps])
+        self.execute([*planner.tag_steps(plan, self.entities)])
         return plan
 
 
@@ -79,7 +79,7 @@ class Kong:
 def kong() -> Kong:
     """Return a fake Kong with DECLARED applied."""
     fake = Kong()
-    fake.bring(DECLARED)
+    fake.sync(DECLARED)
     return fake
 
 
@@ -88,7 +88,7 @@ def names(plan: Plan) -> list[str]:
 
 
 def test_entities_are_created_in_dependency_order() -> None:
-    plan = Kong().bring(DECLARED)
+    plan = Kong().sync(DECLARED)
     assert {step.name for step in plan.steps} == ALL
     known = set[str]()
     for step in plan.steps:
@@ -99,19 +99,19 @@ def test_entities_are_created_in_dependency_order() -> None:
 
 
 def test_second_apply_changes_nothing(kong: Kong) -> None:
-    plan = kong.bring(DECLARED)
+    plan = kong.sync(DECLARED)
     assert (plan.steps, plan.others) == ([], [])
 
 
 def test_step_names_paths_ids_and_tags_contain_no_credential(kong: Kong) -> None:
-    plan = Kong().bring(DECLARED)
+    plan = Kong().sync(DECLARED)
     assert "open-sesame" not in str([(step.name, step.path, step.identity) for step in plan.steps])
-    tags = [tag for kind in kong.held.values() for item in kind for tag in item["tags"]]
+    tags = [tag for kind in kong.entities.values() for item in kind for tag in item["tags"]]
     assert all(tag.startswith(planner.TAG_PREFIX) and "sesame" not in tag for tag in tags)
 
 
 def test_string_lists_stay_fields_and_nested_entities_are_split_off(kong: Kong) -> None:
-    [service], [route] = kong.held["services"], kong.held["routes"]
+    [service], [route] = kong.entities["services"], kong.entities["routes"]
     assert (service["ca_certificates"], route["snis"]) == ([CA_ID], ["shop.x"])
     assert "plugins" not in route
 
@@ -127,15 +127,15 @@ def test_string_lists_stay_fields_and_nested_entities_are_split_off(kong: Kong) 
     ],
 )
 def test_drifted_entity_is_rewritten_once(kong: Kong, kind: str, change: dict[str, Any], name: str) -> None:
-    kong.held[kind][0] |= change
-    assert names(kong.bring(DECLARED)) == [f"write {name}"]
-    assert names(kong.bring(DECLARED)) == []
+    kong.entities[kind][0] |= change
+    assert names(kong.sync(DECLARED)) == [f"write {name}"]
+    assert names(kong.sync(DECLARED)) == []
 
 
 def test_undeclared_entities_are_deleted_and_unmanaged_ones_kept(kong: Kong) -> None:
-    kong.held["services"].append({"id": "by-hand", "name": "mine", "tags": None})
-    kong.held["routes"].append({"id": "its-route", "name": "mine", "service": {"id": "by-hand"}, "tags": ["x"]})
-    plan = kong.bring({**DECLARED, "services": [], "consumers": []})
+    kong.entities["services"].append({"id": "by-hand", "name": "mine", "tags": None})
+    kong.entities["routes"].append({"id": "its-route", "name": "mine", "service": {"id": "by-hand"}, "tags": ["x"]})
+    plan = kong.sync({**DECLARED, "services": [], "consumers": []})
     assert names(plan) == [
         "disable route shop of service shop",
         "delete plugin key-auth of service shop",
@@ -147,23 +147,23 @@ def test_undeclared_entities_are_deleted_and_unmanaged_ones_kept(kong: Kong) -> 
         "delete service shop",
     ]
     assert plan.others == ["service mine", "route mine of service mine"]
-    assert [item["id"] for item in kong.held["services"]] == ["by-hand"]
+    assert [item["id"] for item in kong.entities["services"]] == ["by-hand"]
 
 
 def test_existing_entities_that_match_a_declaration_are_adopted() -> None:
     kong = Kong()
-    kong.held["services"] = [{"id": "old", "name": "shop", "host": "elsewhere", "tags": ["mine"]}]
-    kong.held["ca_certificates"] = [{"id": "old-ca", "cert": "PEM", "tags": None}]
-    plan = kong.bring(DECLARED)
+    kong.entities["services"] = [{"id": "old", "name": "shop", "host": "elsewhere", "tags": ["mine"]}]
+    kong.entities["ca_certificates"] = [{"id": "old-ca", "cert": "PEM", "tags": None}]
+    plan = kong.sync(DECLARED)
     assert plan.others == []
-    [service] = kong.held["services"]
+    [service] = kong.entities["services"]
     assert (service["id"], service["host"], service["ca_certificates"]) == ("old", "shop", ["old-ca"])
-    assert kong.held["routes"][0]["service"] == {"id": "old"}
-    assert kong.bring(DECLARED).steps == []
+    assert kong.entities["routes"][0]["service"] == {"id": "old"}
+    assert kong.sync(DECLARED).steps == []
 
 
 def test_target_is_created_under_its_upstream() -> None:
-    steps = {step.kind: step for step in Kong().bring(DECLARED).steps}
+    steps = {step.kind: step for step in Kong().sync(DECLARED).steps}
     upstream = steps["upstreams"].identity
     assert (steps["targets"].method, steps["targets"].path) == ("POST", f"/upstreams/{upstream}/targets")
     assert steps["upstreams"].path == f"/upstreams/{upstream}"
@@ -171,15 +171,15 @@ def test_target_is_created_under_its_upstream() -> None:
 
 def test_declared_tags_are_kept_beside_the_ownership_tag() -> None:
     kong, declared = Kong(), {"services": [{"name": "shop", "host": "x", "tags": ["team-a"]}]}
-    kong.bring(declared)
-    assert kong.held["services"][0]["tags"][0] == "team-a"
-    assert kong.bring(declared).steps == []
+    kong.sync(declared)
+    assert kong.entities["services"][0]["tags"][0] == "team-a"
+    assert kong.sync(declared).steps == []
 
 
 def test_leaving_hybrid_mode_deletes_the_marker_last_and_its_target_first() -> None:
     kong = Kong()
-    assert kong.bring(json.loads(hybrid.add_marker(json.dumps(DECLARED).encode()))).steps[-1].kind == "targets"
-    assert [step.name for step in kong.bring({}).steps[-2:]] == [
+    assert kong.sync(json.loads(hybrid.add_marker(json.dumps(DECLARED).encode()))).steps[-1].kind == "targets"
+    assert [step.name for step in kong.sync({}).steps[-2:]] == [
         "target 127.0.0.1:1 of upstream holdfast-declared",
         "upstream holdfast-declared",
     ]
@@ -208,17 +208,17 @@ STATES = [{}, protected("route"), protected("route", "renamed"), protected("serv
 def test_a_route_is_never_served_without_its_plugin(before: dict[str, Any], after: dict[str, Any]) -> None:
     """Between two waits, a member may combine the routes of one moment with the plugins of another."""
     kong = Kong()
-    kong.bring(before)
-    moments = [copy.deepcopy(kong.held)]
-    for step in planner.plan(after, kong.held).steps:
+    kong.sync(before)
+    moments = [copy.deepcopy(kong.entities)]
+    for step in planner.plan(after, kong.entities).steps:
         moments = moments[-1:] if step.wait else moments
-        kong.take([step])
-        moments.append(copy.deepcopy(kong.held))
+        kong.execute([step])
+        moments.append(copy.deepcopy(kong.entities))
         assert not any(exposed(item["routes"], other["plugins"]) for item in moments for other in moments), step.name
         interrupted = copy.deepcopy(kong)
-        interrupted.bring(after)
-        assert interrupted.bring(after).steps == []
-        assert [bool(item["service"]) for item in interrupted.held["routes"]] == [True] * bool(after)
+        interrupted.sync(after)
+        assert interrupted.sync(after).steps == []
+        assert [bool(item["service"]) for item in interrupted.entities["routes"]] == [True] * bool(after)
 
 
 @pytest.mark.parametrize(
@@ -245,12 +245,14 @@ def test_a_route_is_never_served_without_its_plugin(before: dict[str, Any], afte
 def test_entities_that_unmanaged_entities_depend_on_are_kept(
     kong: Kong, kind: str, entity: dict[str, Any], parent: str, kept: list[str]
 ) -> None:
-    kong.held[kind].append({**entity, "id": "foreign", parent: {"id": kong.held[planner.PARENTS[parent]][0]["id"]}})
-    plan = kong.bring({})
+    kong.entities[kind].append(
+        {**entity, "id": "foreign", parent: {"id": kong.entities[planner.PARENTS[parent]][0]["id"]}}
+    )
+    plan = kong.sync({})
     assert plan.kept == kept
     assert {step.name for step in plan.steps if step.method == "DELETE"} == ALL - set(kept)
-    assert [item["name"] for item in kong.held["routes"] if item["service"]] == ["mine"] * (kind == "routes")
-    assert kong.bring({}).steps == []
-    kong.held[kind] = [item for item in kong.held[kind] if item["id"] != "foreign"]
-    kong.bring({})
-    assert not any(kong.held.values())
+    assert [item["name"] for item in kong.entities["routes"] if item["service"]] == ["mine"] * (kind == "routes")
+    assert kong.sync({}).steps == []
+    kong.entities[kind] = [item for item in kong.entities[kind] if item["id"] != "foreign"]
+    kong.sync({})
+    assert not any(kong.entities.values())

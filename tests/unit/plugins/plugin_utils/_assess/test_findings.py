@@ -89,29 +89,29 @@ def test_clean_host_reports_only_new_services_and_system_summary() -> None:
         (
             {"listening": [listening("redis-server", 6379, "127.0.0.1")]},
             "lost",
-            "redis-server listens on 6379, where Redis has to",
+            "redis-server listens on 6379, which Redis needs",
             "systemctl disable --now redis-server.service",
             "db1/redis",
         ),
         (
             {"data": {"redis": {"/var/lib/redis": {"bytes": 2_500_000, "files": 2, "written": 900}}}},
             "lost",
-            "Redis has data here that are not ours: /var/lib/redis, 2 MB",
-            "copy these data first",
+            "Redis has unmanaged data on this host: /var/lib/redis, 2 MB",
+            "back up this data first",
             "db1/redis",
         ),
         (
             {"written": {"/etc/redis/redis.conf": ["redis-server.service"]}},
             "lost",
-            "redis-server.service runs with a /etc/redis/redis.conf of its own, and Redis writes another",
+            "redis-server.service runs with a custom /etc/redis/redis.conf, which Redis would overwrite",
             "another host",
             "db1/redis",
         ),
         (
             {"written": {"/etc/chrony/chrony.conf": ["chrony.service"], "/etc/hosts": []}},
             "replaced",
-            "/etc/chrony/chrony.conf, and chrony.service restarts",
-            "base_* has settings",
+            "/etc/chrony/chrony.conf, which restarts chrony.service",
+            "move its settings to the base_* variables",
             "",
         ),
         (
@@ -125,82 +125,82 @@ def test_clean_host_reports_only_new_services_and_system_summary() -> None:
         (
             {"tables": [{**TABLE, "drops": ["input"]}]},
             "in the way",
-            "the firewall table ip filter drops what it does not know, and so what the site needs",
+            "the firewall table ip filter drops traffic by default, including traffic that the site needs",
             "nft delete table ip filter",
             "db1/firewall",
         ),
         (
             {"tables": [{**TABLE, "configured": True, "translates": True}]},
             "lost",
-            "table ip filter of /etc/nftables.conf, 3 rule(s): gone at the next boot, its translation of addresses too",
+            "table ip filter in /etc/nftables.conf, 3 rule(s): lost at the next boot, including its NAT rules",
             "/etc/nftables.d/",
             "db1/firewall",
         ),
         (
             {"listening": [listening("nginx", 80), listening("nginx", 443, "::")]},
             "closed",
-            "tcp 80, 443 of nginx: nobody reaches it any more",
+            "tcp 80, 443 of nginx: will no longer be reachable",
             "{port: 80, protocol: tcp, sources: [...]}, {port: 443, protocol: tcp, sources: [...]}",
             "",
         ),
         (
             {"addresses": ["127.0.0.1", "10.9.9.9"]},
             "in the way",
-            "10.0.0.1 is no address of the host, which has 10.9.9.9",
+            "10.0.0.1 is not an address of the host, which has 10.9.9.9",
             "`address`",
             "",
         ),
         (
             {"leaves_by": {"10.0.1.2": "10.0.0.77"}},
             "in the way",
-            "connections to db2 leave by 10.0.0.77, not by 10.0.0.1: the firewalls there drop them",
+            "connections to db2 come from 10.0.0.77, not 10.0.0.1: the firewalls there will drop them",
             "src 10.0.0.1",
             "",
         ),
-        ({"leaves_by": {"10.0.1.2": ""}}, "in the way", "there is no route to db2", "network", ""),
+        ({"leaves_by": {"10.0.1.2": ""}}, "in the way", "there is no route to db2", "add a route", ""),
         (
             {"login": {"user": "root", "from": "192.0.2.7", "keys": True}},
             "in the way",
-            "root logs in, who may not afterwards",
+            "the run logs in as root, and root login will be disabled",
             "base_ssh_root: prohibit-password",
             "",
         ),
         (
             {"login": {"user": "ada", "from": "198.51.100.1", "keys": True}},
             "in the way",
-            "you come from 198.51.100.1, which `admin` does not let in",
+            "you connect from 198.51.100.1, which `admin` does not allow",
             "admin: [198.51.100.1]",
             "",
         ),
         (
             {"login": {"user": "ada", "from": "192.0.2.7", "keys": False}},
             "in the way",
-            "ada logs in with a password, which sshd takes no more",
+            "ada logs in with a password, which sshd will no longer accept",
             "base_users: {ada: {keys: [...]}}",
             "",
         ),
         (
             {"sudoers": "/etc/sudoers.d/x: bad"},
             "the host",
-            "its rules of sudo have a mistake: /etc/sudoers.d/x: bad",
+            "the sudoers configuration has an error: /etc/sudoers.d/x: bad",
             "visudo",
             "",
         ),
         (
             {"resolvers": []},
             "in the way",
-            "/etc/resolv.conf names no name server: packages are not found",
-            "name one",
+            "/etc/resolv.conf has no name server: packages cannot be downloaded",
+            "add one",
             "",
         ),
         (
             {"system": {**SYSTEM, "name": "Ubuntu 24.04", "id": "ubuntu", "version": "24.04"}},
             "in the way",
-            "this is Ubuntu 24.04",
+            "the host runs Ubuntu 24.04",
             "Debian 13",
             "",
         ),
-        ({"lacks": {"redis": ["swap is on"]}}, "in the way", "Redis: swap is on", "", ""),
+        ({"lacks": {"redis": ["swap is enabled"]}}, "in the way", "Redis: swap is enabled", "", ""),
         (
             {"space": {"/var": {"free": 900, "type": "ext4", "read_only": False}}},
             "in the way",
@@ -211,23 +211,23 @@ def test_clean_host_reports_only_new_services_and_system_summary() -> None:
         (
             {"space": {"/var": {"free": 90000, "type": "nfs4", "read_only": False}}},
             "in the way",
-            "/var is nfs4: databases lose data there when the network fails",
-            "a disk of the host",
+            "/var is on nfs4: databases lose data there if the network fails",
+            "a local disk",
             "",
         ),
         (
             {"space": {"/var": {"free": 90000, "type": "ext4", "read_only": True}}},
             "in the way",
             "/var is mounted read-only",
-            "mount it",
+            "remount it read-write",
             "",
         ),
         ({"time": 1061.0}, "in the way", "the clock is 60 s ahead of the controller's", "base_time_servers", ""),
         ({"time": 700.0}, "in the way", "the clock is 300 s behind the controller's", "base_time_servers", ""),
         (
-            {"unseen": ["tables: nft: no end after 30 s"]},
+            {"unseen": ["tables: nft: timed out after 30 s"]},
             "in the way",
-            "can't be looked at: tables: nft: no end after 30 s",
+            "cannot be inspected: tables: nft: timed out after 30 s",
             "",
             "",
         ),
@@ -258,9 +258,9 @@ def test_harmless_host_state_yields_no_finding(facts: dict[str, Any]) -> None:
 def test_pods_need_forwarding_and_a_non_loopback_resolver() -> None:
     node = dataclasses.replace(WANTED, pods=True, resolves=True)
     [row] = findings(node, tables=[{**TABLE, "drops": ["forward"]}])
-    assert row.what == "table ip filter drops what is forwarded, and so what pods of different nodes say to each other"
+    assert row.what == "table ip filter drops forwarded packets, including traffic between pods on different nodes"
     [row] = findings(node, resolvers=["127.0.0.1", "192.0.2.53"])  # CoreDNS may query any of the resolvers
-    assert row.what == "the name server 127.0.0.1 is the host itself: CoreDNS would ask itself, and end"
+    assert row.what == "the name server 127.0.0.1 is a loopback address: CoreDNS would query itself and exit"
     assert findings(dataclasses.replace(node, resolves=False), resolvers=["127.0.0.1"]) == []
 
 
@@ -276,8 +276,8 @@ def test_node_of_another_cluster_blocks_without_a_data_loss_override() -> None:
         listening=[listening("kubelet", 10250)],
     )
     assert [(row.what.partition(":")[0], row.loss, row.stops) for row in rows] == [
-        ("db1 is a node of a Kubernetes cluster already, which a run would break", "", True),
-        ("Redis has data here that are not ours", "db1/redis", False),
+        ("db1 is already a node of a Kubernetes cluster, which a deployment would break", "", True),
+        ("Redis has unmanaged data on this host", "db1/redis", False),
     ]
 
 
@@ -297,7 +297,7 @@ def test_base_checks_are_skipped_when_base_is_already_deployed() -> None:
     [
         ("Missing sudo password", "--ask-become-pass"),
         ("/bin/sh: 1: sudo: not found", "install sudo"),
-        ("ada is not in the sudoers file", "let the user use sudo"),
+        ("ada is not in the sudoers file", "allow the user to use sudo"),
         ("Failed to connect: ada@db1: Permission denied (publickey).", "ansible_user"),
         ("/bin/sh: 1: /usr/bin/python3: not found", "install python3"),
         ("Connection timed out", "`ssh HOST`"),
@@ -310,12 +310,12 @@ def test_connection_error_is_reported_with_a_remedy(message: str, remedy: str) -
 
 
 def test_table_merges_identical_findings_across_hosts() -> None:
-    shared_row, single_row = Row("replaced", "/etc/hosts", "keep a copy"), Row("lost", "data")
+    shared_row, single_row = Row("replaced", "/etc/hosts", "back it up"), Row("lost", "data")
     assert table.lines({"db2": [shared_row], "db1": [single_row, shared_row], "db3": []}) == [
-        "what      where     found, and what to do",
+        "effect    hosts     finding and remedy",
         "lost      db1       data",
         "replaced  db1, db2  /etc/hosts",
-        "                    -> keep a copy",
+        "                    -> back it up",
     ]
     assert table.lines({"db2": [shared_row], "db1": [shared_row]})[1] == "replaced  all hosts  /etc/hosts"
     many = table.lines({"db5": [], **{f"db{number}": [shared_row] for number in range(1, 5)}})
@@ -339,7 +339,7 @@ def test_adoptable_service_finding_suggests_site_adopt() -> None:
     rows = findings(adopting, listening=[listening("redis-server", 6379)], tables=[{**TABLE, "drops": ["input"]}])
     assert [(row.loss, row.adoptable) for row in rows] == [("db1/redis", True), ("db1/firewall", False)]
     assert rows[0].way.startswith(
-        "let the site have its data: site_adopt=db1/redis (holdfast: --adopt db1/redis). Or copy "
+        "adopt its data into the site: site_adopt=db1/redis (holdfast: --adopt db1/redis). Or back up "
     )
 
 
@@ -347,4 +347,5 @@ def test_port_change_is_suggested_only_when_the_units_differ() -> None:
     for unit, suggested in {"redis-server.service": False, "other.service": True}.items():
         wanted = dataclasses.replace(WANTED, units=frozenset({("redis", unit)}))
         remedies = [row.way for row in findings(wanted, listening=[listening("redis-server", 6379)])]
-        assert ["or move ours: ports: {redis: {server: ...}}" in remedy for remedy in remedies] == [suggested]
+        advice = "or change the site's ports: ports: {redis: {server: ...}}"
+        assert [advice in remedy for remedy in remedies] == [suggested]

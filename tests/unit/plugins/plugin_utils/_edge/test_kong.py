@@ -113,10 +113,10 @@ def test_special_characters_in_strings_survive_serialization() -> None:
         ({"services": {"x": {"service": "prometheus", "host": "y"}}}, "kong_services.x.host: the role sets"),
         ({"services": {"x": {"to": ["http://a"], "protocol": "http"}}}, "kong_services.x.protocol: the role sets"),
         ({"services": {"x": {"to": ["http://a:80800"]}}}, "kong_services.x.to .*80800.*out of range"),
-        ({"consumers": {False: {}}}, "put the word into quotes"),
+        ({"consumers": {False: {}}}, "quote the value"),
         ({"consumers": {"x": {"acls": ["staff"]}}}, r"kong_consumers.x.acls\[0\]"),
         ({"consumers": {"x": {"keyauth_credentials": "k"}}}, "keyauth_credentials: must be a list"),
-        ({"services": {"x": {"service": "redis"}}}, "kong_services.x.port: redis does not say which port"),
+        ({"services": {"x": {"service": "redis"}}}, "kong_services.x.port: redis has no default port"),
         ({"services": {"X": {"service": "prometheus"}}}, "not a valid name"),
         ({"consumers": {"x": {"key": "sesame"}}}, "owner/name"),
         ({"certificates": {"x": {"certificate": "C"}}}, "key"),
@@ -134,7 +134,7 @@ def test_secret_with_the_wrong_rotation_policy_is_rejected() -> None:
 
 
 def test_key_shared_by_two_consumers_is_rejected() -> None:
-    with pytest.raises(InvalidError, match=r"kong_consumers.y.key: x has it, too"):
+    with pytest.raises(InvalidError, match=r"kong_consumers.y.key: x uses the same key"):
         build_config(consumers={"x": {"key": "kong/office"}, "y": {"key": "kong/office"}})
 
 

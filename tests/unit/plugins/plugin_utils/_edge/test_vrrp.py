@@ -39,7 +39,7 @@ def test_hosts_with_the_same_virtual_ip_are_peers() -> None:
         ({"address": "10.0.0.300/24"}, "not a virtual IP"),
         ({"address": "10.0.0.1/24"}, "is the address of h1"),
         ({"address": "10.0.0.20/24"}, "keepalived_router_id .*10.0.0.10 on h1 and for 10.0.0.20 on h2"),
-        ({**API, "router_id": 65}, "has this router id on h2 and 64 on h1"),
+        ({**API, "router_id": 65}, "has this router ID on h2 and 64 on h1"),
         ({**API, "router_id": 256}, "from 1 to 255"),
         ({**API, "instances": {"web": {"address": "10.0.0.20/24"}}}, "keepalived_instances.web.router_id"),
         ({**API, "instances": {"web": API}}, "declares it twice"),

@@ -90,24 +90,24 @@ def test_file_entries_add_replace_or_exclude_content(role: Path) -> None:
             r"files\[/etc/x/mian.conf\]: there is no template .*did you mean /etc/x/main.conf",
         ),
         ({"/nothing/*": {}}, {}, "the pattern matches no file"),
-        ({"*": {"content": "x"}}, {}, "a pattern can't give content"),
-        ({"*": {"mdoe": "0600"}}, {}, "mdoe is not known .did you mean mode"),
-        ({}, {"unti": "x"}, "defaults: unti is not known .did you mean unit"),
-        ({"*": {"mode": 420}}, {}, "mode is 420; it has to be a quoted octal number"),
+        ({"*": {"content": "x"}}, {}, "a pattern cannot define content"),
+        ({"*": {"mdoe": "0600"}}, {}, "unknown key mdoe .did you mean mode"),
+        ({}, {"unti": "x"}, "defaults: unknown key unti .did you mean unit"),
+        ({"*": {"mode": 420}}, {}, "mode is 420; it must be a quoted octal number"),
         ({"*": {"mode": "u=rw"}}, {}, "mode is 'u=rw'"),
         ({"*": {"mode": "0999"}}, {}, "mode is '0999'"),
-        ({"*": {"effect": "reload"}}, {}, "effect is reload but unit is not given"),
-        ({"*": {"effect": "kick", "unit": "u"}}, {}, "effect is 'kick'; it has to be one of none, reload, restart"),
-        ({"etc/x": {"content": "x"}}, {}, "it has to be an absolute path"),
-        ({"/etc/../x": {"content": "x"}}, {}, "it has to be an absolute path"),
-        ({"/etc/x/": {"content": "x"}}, {}, "it has to be an absolute path"),
-        ({"/etc/n": {"content": "x", "base64": "eA=="}}, {}, "content and base64 exclude each other"),
-        ({"/etc/n": {"content": {"a": 1}}}, {}, "content is a dict; it has to be text"),
-        ({"/etc/n": {"base64": "?"}}, {}, "base64 can't be decoded"),
+        ({"*": {"effect": "reload"}}, {}, "effect is reload but unit is not set"),
+        ({"*": {"effect": "kick", "unit": "u"}}, {}, "effect is 'kick'; it must be one of none, reload, restart"),
+        ({"etc/x": {"content": "x"}}, {}, "the path must be absolute"),
+        ({"/etc/../x": {"content": "x"}}, {}, "the path must be absolute"),
+        ({"/etc/x/": {"content": "x"}}, {}, "the path must be absolute"),
+        ({"/etc/n": {"content": "x", "base64": "eA=="}}, {}, "content and base64 are mutually exclusive"),
+        ({"/etc/n": {"content": {"a": 1}}}, {}, "content is a dict; it must be a string"),
+        ({"/etc/n": {"base64": "?"}}, {}, "base64 cannot be decoded"),
         ({"/etc/n": {"template": "nope"}}, {}, "template nope is not in"),
         ({"/etc/n": {"content": None}}, {}, "content is empty"),
-        ({"*": {"when": "perhaps"}}, {}, "when is 'perhaps'; it has to be true or false"),
-        ({"*": "0600"}, {}, "has to be a mapping"),
+        ({"*": {"when": "perhaps"}}, {}, "when is 'perhaps'; it must be true or false"),
+        ({"*": "0600"}, {}, "must be a mapping"),
     ],
 )
 def test_invalid_file_settings_are_rejected(
@@ -121,7 +121,7 @@ def test_directories_are_sorted_get_defaults_and_reject_content() -> None:
     found = request.directories({"/etc/x": {"mode": "0750", "owner": "o"}, "/etc/a": None})
     assert list(found) == ["/etc/a", "/etc/x"]
     assert (found["/etc/x"]["mode"], found["/etc/x"]["owner"], found["/etc/a"]["mode"]) == (0o750, "o", 0o755)
-    with pytest.raises(request.BundleError, match="content is not known"):
+    with pytest.raises(request.BundleError, match="unknown key content"):
         request.directories({"/etc/x": {"content": "x"}})
 
 
@@ -132,9 +132,9 @@ OPTIONS: dict[str, Any] = {"keep": 5, "confirm_within": None, "activate": [], "g
     ("options", "message"),
     [
         ({"keep": 0}, "keep is 0"),
-        ({"confirm_within": 1}, "confirm_within is 1; it has to be 5 to 3600"),
-        ({"activate": [["x"]]}, "activate is given without confirm_within"),
-        ({"generation": 3}, "generation is given without state: rolled_back"),
+        ({"confirm_within": 1}, "confirm_within is 1; it must be between 5 and 3600"),
+        ({"activate": [["x"]]}, "activate requires confirm_within"),
+        ({"generation": 3}, "generation requires state: rolled_back"),
     ],
 )
 def test_out_of_range_or_inconsistent_options_are_rejected(options: dict[str, Any], message: str) -> None:
