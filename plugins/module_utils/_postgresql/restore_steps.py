@@ -301,23 +301,21 @@ def rejoin(params: Mapping[str, Any]) -> None:
         start_patroni()
     host_lock.release([PATRONI])
     deadline, last_progress = time.monotonic() + params["timeout"], time.monotonic()
-    reinitialized = False
+    name, reinitialized = params["guard"]["name"], False
     while time.monotonic() < deadline:
         members = {one["name"]: one for one in cluster_members(params)}
-        status, leader = members.get(params["guard"]["name"], {}), running_leader(list(members.values())) or {}
+        status, leader = members.get(name, {}), running_leader(list(members.values())) or {}
         if status.get("state") == "streaming" and status.get("timeline") == leader.get("timeline"):
             return
         if status.get("state") in BUSY:
             last_progress = time.monotonic()
         elif time.monotonic() - last_progress > STUCK_SECONDS:
             if reinitialized:
-                raise Failed(
-                    f"{params['name']} is not replicating: {status or 'it is not a member'}\n{last_log_lines(PATRONI)}"
-                )
+                raise Failed(f"{name} is not replicating: {status or 'it is not a member'}\n{last_log_lines(PATRONI)}")
             reinitialize(params)
             reinitialized, last_progress = True, time.monotonic()
         time.sleep(1)
-    raise Failed(f"{params['name']} is not replicating after {params['timeout']} s")
+    raise Failed(f"{name} is not replicating after {params['timeout']} s")
 
 
 def reinitialize(params: Mapping[str, Any]) -> None:
