@@ -20,8 +20,8 @@ pki = "/etc/holdfast/pki/loki/"
 tls = ssl.create_default_context(cafile=pki + "ca.crt")
 tls.load_cert_chain(pki + "loki.crt", pki + "loki.key")
 data = sys.argv[2].encode() if len(sys.argv) > 2 else None
-asked = urllib.request.Request(sys.argv[1], data, {"Content-Type": "application/json"})
-print(urllib.request.urlopen(asked, context=tls, timeout=20).read().decode())
+request = urllib.request.Request(sys.argv[1], data, {"Content-Type": "application/json"})
+print(urllib.request.urlopen(request, context=tls, timeout=20).read().decode())
 """
 
 

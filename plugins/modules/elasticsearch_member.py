@@ -12,8 +12,8 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - Restarts a member that has never joined a cluster, so that it bootstraps one with O(initial_masters). The run must query
-    all members first, as M(holdfast.platform.elasticsearch_state) does.
+  - Restarts a member that has never joined a cluster, so that it bootstraps one with O(initial_masters). The run must
+    query all members first, as M(holdfast.platform.elasticsearch_state) does.
   - A member that is already in a cluster is left alone.
   - Does not stop a member. Use M(holdfast.platform.member) for that, between O(state=leaving) and O(state=absent).
 extends_documentation_fragment:
@@ -91,10 +91,10 @@ def apply_state(client: elasticsearch.Client, params: dict[str, Any], *, check: 
             "members": sorted(removal.members(client).roles),
         }
     view = elasticsearch.get_view(client, name)
-    if view.alone and not check:
+    if view.never_joined and not check:
         bootstrap.bootstrap_cluster(params["unit"], params["initial_masters"])
         bootstrap.wait_for_master(client, name, params["timeout"])
-    return {"changed": view.alone}
+    return {"changed": view.never_joined}
 
 
 def main() -> None:

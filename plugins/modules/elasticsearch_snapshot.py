@@ -13,14 +13,15 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Works on snapshot repositories that M(holdfast.platform.elasticsearch_state) has registered.
-  - O(operation=backup) takes a snapshot in each of O(repositories) and test-restores one index from it. Such snapshots are
-    kept for 14 days, in addition to the scheduled ones.
+  - O(operation=backup) takes a snapshot in each of O(repositories) and test-restores one index from it. Such snapshots
+    are kept for 14 days, in addition to the scheduled ones.
   - O(operation=initial_backup) does the same, but only in repositories that have no snapshot yet.
-  - O(operation=assert_empty) fails if one of O(directories) already contains snapshots. Use it before bootstrapping a cluster.
-  - O(operation=verify) fails if a member cannot write to a repository, or if a repository's latest snapshot is older than
-    1.5 times O(every).
-  - O(operation=restore) restores all missing indices from a snapshot, or those in O(indices). An existing index is never
-    replaced. It fails if snapshots of several clusters match.
+  - O(operation=assert_empty) fails if one of O(directories) already contains snapshots. Use it before bootstrapping a
+    cluster.
+  - O(operation=verify) fails if a member cannot write to a repository, or if a repository's latest snapshot is older
+    than 1.5 times O(every).
+  - O(operation=restore) restores all missing indices from a snapshot, or those in O(indices). An existing index is
+    never replaced. It fails if snapshots of several clusters match.
   - O(operation=list) returns all snapshots, or those that contain O(indices).
 extends_documentation_fragment:
   - holdfast.platform.elasticsearch
@@ -49,8 +50,8 @@ options:
     default: []
   confirm_data_loss:
     description:
-      - With O(operation=assert_empty), the snapshots of previous clusters that may be abandoned to bootstrap a new one. Use the
-        names from the error message.
+      - With O(operation=assert_empty), the snapshots of previous clusters that may be abandoned to bootstrap a new one.
+        Use the names from the error message.
     type: list
     elements: str
     default: []
@@ -84,8 +85,8 @@ options:
     default: auto
   snapshot:
     description:
-      - With O(operation=restore), a snapshot name, or a time such as V(2026-11-21T10:00:00Z) to select the latest snapshot
-        before it. Empty selects the latest snapshot.
+      - With O(operation=restore), a snapshot name, or a time such as V(2026-11-21T10:00:00Z) to select the latest
+        snapshot before it. Empty selects the latest snapshot.
     type: str
     default: ''
   indices:
@@ -284,13 +285,13 @@ def restore_snapshot(
     for note in planned.notes:
         module.warn(f"elasticsearch: {note}")
     return {
-        "changed": bool(planned.names or planned.whole),
+        "changed": bool(planned.names or planned.global_state),
         "chosen": asdict(snapshot.copy),
         "cluster": snapshot.cluster,
         "names": list(planned.names),
         "left": list(planned.left),
         "documents": documents,
-        "global_state": planned.whole,
+        "global_state": planned.global_state,
         "recovered": recovered,
     }
 

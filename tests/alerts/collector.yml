@@ -15,7 +15,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: collector, host: data-a1, zone: a, data_type: logs}
             exp_annotations:
-              summary: logs of data-a1 wait on its disk, and fill 40% of their room
+              summary: The disk queue for logs on data-a1 is 40% full
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logexportbacklog
       - {eval_time: 25m, alertname: LogRecordsRejected, exp_alerts: []}
       - eval_time: 31m
@@ -23,7 +23,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: collector, host: data-a1, zone: a}
             exp_annotations:
-              summary: 7 lines of data-a1 were refused for good within the last hour
+              summary: 7 log records or spans from data-a1 were permanently rejected in the last hour
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logrecordsrejected
 
   # Delivery stops on a1 with a small queue, works on b1, and has never worked on c1.

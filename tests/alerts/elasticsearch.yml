@@ -13,7 +13,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: elasticsearch, cluster: shop}
             exp_annotations:
-              summary: A part of an index of Elasticsearch can't be read or written
+              summary: The Elasticsearch cluster is red, so some shards cannot be read or written
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchclusterred
       - {eval_time: 4m, alertname: ElasticsearchClusterYellow, exp_alerts: []}
   - interval: 1m
@@ -30,7 +30,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: elasticsearch, cluster: shop}
             exp_annotations:
-              summary: Elasticsearch has had indices without all of their copies for an hour
+              summary: The Elasticsearch cluster has been yellow, with missing replica shards, for an hour
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchclusteryellow
       - {eval_time: 10m, alertname: ElasticsearchHeapUsageHigh, exp_alerts: []}
       - eval_time: 20m
@@ -38,7 +38,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: elasticsearch, area: heap, host: data-a1}
             exp_annotations:
-              summary: Elasticsearch on data-a1 has had less than a tenth of its heap left for 15 minutes
+              summary: Elasticsearch heap usage on data-a1 has been above 90% for 15 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#elasticsearchheapusagehigh
 
   # The exporters respond, but without the health metrics.

@@ -60,7 +60,7 @@ def test_pause_image_is_built_runs_and_stops_cleanly(tmp_path: Path) -> None:
             container.reload()
             assert container.status == "running"
             eventually(
-                lambda: waits_for_signals(container.attrs["State"]["Pid"]), 30, "the program waits for signals", 0.01
+                lambda: waits_for_signals(container.attrs["State"]["Pid"]), 30, "the process waits for signals", 0.01
             )
             container.stop(timeout=30)
             assert container.wait()["StatusCode"] == 0, "the container did not exit cleanly on the stop signal"

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.full
 SECRET, FILE = "elasticsearch/shop", "/etc/shop/search.json"
 PRIVILEGES = {"orders": {"indices": [{"names": ["orders-*"], "privileges": ["read", "write"]}]}}
 #: The task in which a host creates its key, writes it, and expires the previous one.
-WRITE_TASK = "Lay down what the programs of this host log in with"
+WRITE_TASK = "Write the application credential files"
 
 
 class SearchWithKeys(Search):
@@ -144,7 +144,7 @@ def test_an_unsaved_key_expires_and_the_active_key_keeps_working(rotation: Rotat
     stopped = rotation.deploy_credentials()
     rotation.lab.run(APP, f"rmdir {draft}")
     assert stopped.returncode
-    assert f"{FILE}: can't be written" in stopped.stdout
+    assert f"{FILE}: cannot be written" in stopped.stdout
     assert len(rotation.search.managed_keys()[f"{APP}:{FILE}"]) == 2
     assert_succeeded(rotation.deploy_credentials())
     assert rotation.search.statuses(before, "/_security/_authenticate") == [200] * 3

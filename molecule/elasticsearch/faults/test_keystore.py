@@ -56,7 +56,7 @@ def test_a_rejected_keystore_setting_changes_nothing(search: Search) -> None:
     started = {host: search.start_time(host) for host in MEMBERS}
     refused = search.play("site", "-e", json.dumps({"elasticsearch_keystore": {"bootstrap": {"password": "secret"}}}))
     assert refused.returncode == 2
-    assert "elasticsearch_keystore: bootstrap has names below it: write the whole name, with dots" in refused.stdout
+    assert "elasticsearch_keystore: bootstrap has nested keys: use the full dotted setting name" in refused.stdout
     assert {host: search.start_time(host) for host in MEMBERS} == started
     assert_unchanged(search.play("site", "--check"))
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 
@@ -20,7 +21,7 @@ def test_a_heap_too_large_for_the_host_is_rejected(search: Search) -> None:
         "site", "-e", json.dumps({"elasticsearch_heap": 1024 * 1024, "elasticsearch_open_files": 2**31})
     )
     assert refused.returncode == 2
-    assert "MiB of memory; 2097152 are needed" in refused.stdout
-    assert "files; 2147483648 are needed" in refused.stdout
+    assert "MiB of memory; 2097152 MiB is required" in refused.stdout
+    assert re.search(r"open file limit for a service is \d+; 2147483648 is required", refused.stdout)
     assert {host: search.start_time(host) for host in MEMBERS} == started
     assert_unchanged(search.play("site", "--check"))

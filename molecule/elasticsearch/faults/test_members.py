@@ -80,8 +80,8 @@ def test_no_member_stops_while_another_is_down(search: Search) -> None:
     try:
         refused = search.play("site", "--limit", "data-a1", *option)
         assert refused.returncode == 2
-        assert "data-a1 may not stop now: " in refused.stdout
-        assert "data-c1 does not answer" in refused.stdout
+        assert "data-a1 cannot be stopped now: " in refused.stdout
+        assert "data-c1 is unreachable: " in refused.stdout
         assert search.start_time("data-a1") == started
     finally:
         search.lab.run("data-c1", "systemctl start elasticsearch")
@@ -110,7 +110,7 @@ def test_a_member_is_removed_and_rejoins(search: Search, dead: bool) -> None:
     else:
         assert search.app_request("/orders-lonely", "PUT", pinned, login=search.admin)[0] == 200
         refused = search.lab.make("remove", f"HOST={removed}", "SERVICE=elasticsearch")
-        assert "has the only copy of orders-lonely, and no other member can have it: " in refused.stdout
+        assert "has the only copy of orders-lonely, which cannot be relocated to another member: " in refused.stdout
         assert (exclusions(search, other), search.admin_get("/_cat/nodes?format=json").__len__()) == (before, 3)
         unpinned = {"index.routing.allocation.require._name": None}
         assert search.app_request("/orders-lonely/_settings", "PUT", unpinned, login=search.admin)[0] == 200
@@ -140,9 +140,10 @@ def test_an_interrupted_removal_is_cleaned_up(search: Search) -> None:
     removed = MEMBERS[1]
     before = exclusions(search, MEMBERS[0])
     options = ("--tags", "elasticsearch", "-e", f"remove_host={removed}")
-    search.lab.play_and_kill(ROOT / "playbooks/remove.yml", *options, when="Stop it on its host")
+    search.lab.play_and_kill(ROOT / "playbooks/remove.yml", *options, when="Stop Elasticsearch on the removed member")
     search.lab.run(removed, "systemctl start elasticsearch", timeout=300)
-    assert f"{removed} gets no copies, since its removal was cut off" in search.play("verify").stdout
+    problem = f"{removed} is excluded from shard allocation because its removal was interrupted"
+    assert problem in search.play("verify").stdout
     assert_succeeded(search.play("site"))
     assert exclusions(search, MEMBERS[0]) == before
     search.wait_healthy()

@@ -162,7 +162,7 @@ def test_files_and_nested_settings_are_applied_and_a_transient_override_is_clear
     search: Search, client: Client, tmp_path: Path
 ) -> None:
     pipeline = {"description": "{{zone}} at {{_ingest.timestamp}}", "processors": []}
-    template = {"index_patterns": ["brought-*"], "composed_of": ["brought"]}
+    template = {"index_patterns": ["from-file-*"], "composed_of": ["from-file"]}
     files = {
         "pipeline": pipeline,
         "component_template": {"template": TEMPLATE[1]},
@@ -179,13 +179,13 @@ def test_files_and_nested_settings_are_applied_and_a_transient_override_is_clear
     }
     for kind, content in files.items():
         (tmp_path / kind).mkdir()
-        (tmp_path / kind / "brought.json").write_text(json.dumps(content), encoding="utf-8")
+        (tmp_path / kind / "from-file.json").write_text(json.dumps(content), encoding="utf-8")
         variables[f"elasticsearch_{kind}_files"] = [f"{tmp_path / kind}/*.json"]
     client.request_member(MEMBER, "/_cluster/settings", method="PUT", body={"transient": {SPEED: "5mb"}})
     assert_succeeded(search.play("site", "-e", json.dumps(variables)))
     live = search.admin_get("/_cluster/settings?flat_settings=true")
     assert (live["persistent"][SPEED], live["transient"]) == ("100mb", {})
-    assert search.admin_get("/_ingest/pipeline/brought") == {"brought": pipeline}
+    assert search.admin_get("/_ingest/pipeline/from-file") == {"from-file": pipeline}
     assert search.admin_get("/_index_template/exported") == files["index_template"]
     assert_succeeded(search.play("site"))
-    assert search.app_request("/_component_template/brought", login=search.admin)[0] == 404
+    assert search.app_request("/_component_template/from-file", login=search.admin)[0] == 404

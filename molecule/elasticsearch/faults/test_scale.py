@@ -26,14 +26,16 @@ def test_500_templates_and_200_users_converge(
     before = state.read(client, MEMBERS[0], {})[plan.LEDGER_KEY]
     declared: dict[str, dict[str, Any]] = {
         "index_templates": {
-            f"much-{n}": {"index_patterns": [f"much-{n}-*"], "template": {"settings": {"number_of_replicas": 1}}}
+            f"scale-{n}": {"index_patterns": [f"scale-{n}-*"], "template": {"settings": {"number_of_replicas": 1}}}
             for n in range(TEMPLATES)
         },
-        "roles": {f"much-{n}": {"indices": [{"names": [f"much-{n}-*"], "privileges": ["read"]}]} for n in range(USERS)},
-        "users": {f"much-{n}": {"roles": [f"much-{n}"], "full_name": "", "enabled": True} for n in range(USERS)},
+        "roles": {
+            f"scale-{n}": {"indices": [{"names": [f"scale-{n}-*"], "privileges": ["read"]}]} for n in range(USERS)
+        },
+        "users": {f"scale-{n}": {"roles": [f"scale-{n}"], "full_name": "", "enabled": True} for n in range(USERS)},
     }
     desired = plan.declared(declared)
-    passwords = {f"much-{n}": f"{n}-{search.admin[1]}" for n in range(USERS)}
+    passwords = {f"scale-{n}": f"{n}-{search.admin[1]}" for n in range(USERS)}
     client.request_member(MEMBERS[0], plan.object_path(plan.LEDGER_KEY), method="PUT", body=plan.ledger_body({}))
     try:
         changes, _ = state.reconcile(client, MEMBERS[0], desired, passwords)
@@ -44,8 +46,8 @@ def test_500_templates_and_200_users_converge(
         with capsys.disabled():
             print(f"\n{len(desired)} objects with nothing to change took {seconds:.2f} s")
         assert (again.steps, list(outdated)) == ([], [])
-        passwords["much-7"] = "somebody has changed it"
-        assert state.reconcile(client, MEMBERS[0], desired, passwords, check=True)[1] == ["much-7"]
+        passwords["scale-7"] = "a different password"
+        assert state.reconcile(client, MEMBERS[0], desired, passwords, check=True)[1] == ["scale-7"]
     finally:
         state.reconcile(client, MEMBERS[0], {}, {})
         client.request_member(MEMBERS[0], plan.object_path(plan.LEDGER_KEY), method="PUT", body=before)

@@ -41,7 +41,7 @@ def lose_all_members(search: Search) -> str:
         search.lab.run(host, WIPE, timeout=120)
     refused = search.play("site")
     assert refused.returncode == 2
-    assert "holds copies of an older elasticsearch" in refused.stdout, refused.stdout[-3000:]
+    assert "contains snapshots of a previous elasticsearch cluster" in refused.stdout, refused.stdout[-3000:]
     return str(re.findall(r"site_confirm_data_loss=(\S+)", refused.stdout)[0])
 
 
@@ -60,7 +60,7 @@ def test_an_index_is_restored_alone_or_under_another_name(search: Search) -> Non
     search.index("orders-kept", "before")
     create_automatic_indices(search)
     for tier in ("short", "audit"):
-        put(search, f"/holdfast-logs-{tier}-2099.01.01/_doc/1", {"message": "a line"})
+        put(search, f"/holdfast-logs-{tier}-2099.01.01/_doc/1", {"message": "a record"})
     assert_succeeded(search.play("backup"))
     saved = search.admin_get("/_snapshot/shared/*?order=desc&size=1")["snapshots"][0]["indices"]
     assert {*AUTOMATIC, ".security-7", "holdfast-logs-audit-2099.01.01"} <= set(saved)
@@ -107,7 +107,7 @@ def test_the_timer_takes_snapshots_only_on_the_master(search: Search) -> None:
     command = f"systemctl start {unit} && journalctl -o cat -n 4 -u {unit}"
     journals = {host: search.lab.run(host, command, timeout=120) for host in MEMBERS}
     master = search.leader()
-    assert [host for host in MEMBERS if "copy 20" in journals[host]] == [master], journals
+    assert [host for host in MEMBERS if "snapshot 20" in journals[host]] == [master], journals
     assert_succeeded(search.play("verify"))
 
 
@@ -115,11 +115,11 @@ def test_a_lost_cluster_is_restored_onto_empty_members(search: Search) -> None:
     """An empty cluster is refused. The restore recovers manually created objects and keeps the current passwords."""
     search.index("orders-lost", "kept")
     role = {"cluster": ["monitor"]}
-    assert search.app_request("/_security/role/by-hand", "PUT", role, login=search.admin)[0] == 200
+    assert search.app_request("/_security/role/manual", "PUT", role, login=search.admin)[0] == 200
     lose_all_members(search)
     assert_succeeded(search.play("restore"))
     assert search.items("orders-lost", MEMBERS[1]) == {"kept"}
-    assert search.admin_get("/_security/role/by-hand")["by-hand"]["cluster"] == ["monitor"]
+    assert search.admin_get("/_security/role/manual")["manual"]["cluster"] == ["monitor"]
     assert_unchanged(search.play("site"))
     assert_succeeded(search.play("verify"))
     search.drop("orders-lost")

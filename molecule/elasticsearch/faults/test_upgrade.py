@@ -61,7 +61,7 @@ def test_a_new_member_gets_the_version_of_the_cluster_and_an_upgrade_obeys_the_p
         for pin, status, message in (
             ("", 2, "which was released before it: upgrade to 9.1 or later"),
             ("8.18", 2, "Elasticsearch cannot be downgraded"),
-            ("8.19", 0, "nothing is newer: no member was touched"),
+            ("8.19", 0, "no newer packages: no member was changed"),
         ):
             result = search.play("upgrade", "-e", f"elasticsearch_version={pin}")
             assert (result.returncode, message in result.stdout) == (status, True), result.stdout[-3000:]
@@ -91,7 +91,7 @@ def test_an_interrupted_upgrade_resumes_and_upgrades_the_master_last(search: Sea
     assert members_with_version(search, "+lab1") == list(MEMBERS)
     started = {host: int(search.start_time(host)) for host in MEMBERS}
     assert max(started, key=lambda host: started[host]) == master, started
-    assert "nothing is newer: no member was touched" in assert_succeeded(search.play("upgrade"))
+    assert "no newer packages: no member was changed" in assert_succeeded(search.play("upgrade"))
     search.wait_healthy()
     assert search.items("orders-upgrade") == search.items("orders-single") == {"kept"}
     search.drop("orders-single")

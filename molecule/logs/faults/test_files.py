@@ -43,7 +43,7 @@ def test_files_are_collected_or_reported(logs: Logs) -> None:
         output = " ".join((result.stdout + result.stderr).split())
         assert result.returncode
         assert [name for name, path in DIRECTORIES.items() if f"cannot see {path}" in output] == ["linked"], output
-        assert "a symbolic link leads to /srv/disk2/linked" in output
+        assert "a symbolic link points to /srv/disk2/linked" in output
         assert "/srv/missing does not exist" in output
         assert logs.search(f"mark {mark} linked") == []
     finally:

@@ -36,9 +36,9 @@ for number in range(rate * seconds):
 def generating_logs(logs: Logs, host: str, seconds: int) -> Iterator[None]:
     """Generate logs during the context, then check that each record was delivered exactly once."""
     mark = secrets.token_hex(6)
-    logs.lab.run(host, "cat > /run/speak.py", GENERATOR)
-    unit = f"test-speak-{mark}"
-    logs.lab.run(host, f"systemd-run -q --unit={unit} python3 /run/speak.py {mark} {RATE} {seconds}")
+    logs.lab.run(host, "cat > /run/generate.py", GENERATOR)
+    unit = f"test-generate-{mark}"
+    logs.lab.run(host, f"systemd-run -q --unit={unit} python3 /run/generate.py {mark} {RATE} {seconds}")
     yield
     running = f"systemctl is-active {unit}; true"
     eventually(

@@ -43,7 +43,7 @@ def test_the_logs_command_searches_elasticsearch(logs: Logs) -> None:
     logs.wait_for_record(f"mark {mark}")
     output = assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
     assert f"{host} shop warn  mark {mark}" in output
-    assert "no line" in assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
+    assert "no log records" in assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
 
 
 def test_the_writer_cannot_read_logs(logs: Logs) -> None:

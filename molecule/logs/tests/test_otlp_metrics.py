@@ -19,8 +19,8 @@ from tests.waiting import eventually
 #: Sends its standard input over OTLP, as an SDK would.
 SEND = """python3 -c 'if True:
     import sys, urllib.request
-    asked = ("http://127.0.0.1:4318/v1/metrics", sys.stdin.buffer.read(), {"Content-Type": "application/json"})
-    urllib.request.urlopen(urllib.request.Request(*asked), timeout=5)
+    request = ("http://127.0.0.1:4318/v1/metrics", sys.stdin.buffer.read(), {"Content-Type": "application/json"})
+    urllib.request.urlopen(urllib.request.Request(*request), timeout=5)
 '"""
 
 

@@ -44,7 +44,7 @@ def test_the_logs_command_searches_loki(loki: LokiLogs) -> None:
     )
     assert f"{host} shop warn  mark {mark} (a+b)" in output
     assert f"mark {mark} (a+b)" in assert_succeeded(loki.lab.make("logs", f"REQUEST={mark}"))
-    assert "no line" in assert_succeeded(loki.lab.make("logs", f"TEXT={mark}", "LEVEL=error"))
+    assert "no log records" in assert_succeeded(loki.lab.make("logs", f"TEXT={mark}", "LEVEL=error"))
 
 
 def test_reading_requires_a_client_certificate(loki: LokiLogs) -> None:

@@ -33,7 +33,7 @@ def detect_cluster(found: Mapping[str, View | str]) -> bool | str:
     if serving(found):
         return True
     unreachable = {name: view for name, view in found.items() if isinstance(view, str)}
-    waiting = sorted(name for name, view in found.items() if isinstance(view, View) and not view.alone)
+    waiting = sorted(name for name, view in found.items() if isinstance(view, View) and not view.never_joined)
     if not unreachable and not waiting:
         return False
     reasons = [f"{', '.join(waiting)} cannot elect a master without a quorum"] if waiting else []

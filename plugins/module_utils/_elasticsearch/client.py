@@ -67,13 +67,13 @@ def accepts_login(url: str, ca: str, user: str, password: str) -> bool:
 class View:
     """One member's view of the cluster.
 
-    `master` is empty if no master is discovered. `nodes` are the names of the nodes that the member sees. `alone` means
-    that it has never joined a cluster and is waiting to join one.
+    `master` is empty if no master is discovered. `nodes` are the names of the nodes that the member sees.
+    `never_joined` means that it has never joined a cluster and is waiting to join one.
     """
 
     master: str = ""
     nodes: frozenset[str] = field(default_factory=frozenset)
-    alone: bool = False
+    never_joined: bool = False
 
 
 def parse_view(state: Mapping[str, Any]) -> View:
@@ -89,24 +89,24 @@ def never_joined(report: Mapping[str, Any], member: str) -> bool:
     return NOT_BOOTSTRAPPED in messages.get(member, "")
 
 
-def get_view(asked: Client, member: str) -> View:
+def get_view(client: Client, member: str) -> View:
     """Query one member for its view of the cluster. Raises Failed."""
     try:
-        return parse_view(asked.request_member(member, "/_cluster/state/master_node,nodes?local=true"))
+        return parse_view(client.request_member(member, "/_cluster/state/master_node,nodes?local=true"))
     except Refused as error:
         if error.status != HTTPStatus.SERVICE_UNAVAILABLE:
             raise
     # The member has not discovered a master since it started.
-    report = asked.request_member(member, "/_health_report/master_is_stable", seconds=CLUSTER_TIMEOUT)
-    return View(alone=never_joined(report, member))
+    report = client.request_member(member, "/_health_report/master_is_stable", seconds=CLUSTER_TIMEOUT)
+    return View(never_joined=never_joined(report, member))
 
 
-def views(asked: Client) -> dict[str, View | str]:
+def views(client: Client) -> dict[str, View | str]:
     """Return each member's view, or the error from querying it. Raises Refused if authentication fails."""
 
     def query(member: str) -> View | str:
         try:
-            return get_view(asked, member)
+            return get_view(client, member)
         except Refused as refusal:
             if refusal.status == HTTPStatus.UNAUTHORIZED:
                 raise
@@ -115,7 +115,7 @@ def views(asked: Client) -> dict[str, View | str]:
             return str(error)
 
     with ThreadPoolExecutor(_CONCURRENCY) as pool:
-        return dict(zip(asked.members, pool.map(query, asked.members)))
+        return dict(zip(client.members, pool.map(query, client.members)))
 
 
 def serving(member_views: Mapping[str, View | str]) -> list[str]:
@@ -124,7 +124,7 @@ def serving(member_views: Mapping[str, View | str]) -> list[str]:
 
 
 def read(
-    asked: Client, endpoint: str, retry_for: float = ELECTION_TIMEOUT, body: object = None, method: str = "GET"
+    client: Client, endpoint: str, retry_for: float = ELECTION_TIMEOUT, body: object = None, method: str = "GET"
 ) -> Any:
     """Query the members in turn until one responds. Raises Refused, or Failed after the timeout (in seconds).
 
@@ -133,9 +133,9 @@ def read(
     deadline = time.monotonic() + retry_for
     while True:
         errors = []
-        for member in asked.members:
+        for member in client.members:
             try:
-                return asked.request_member(member, endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
+                return client.request_member(member, endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
             except Unreachable as error:
                 errors.append(str(error))
             except Refused as refusal:
@@ -147,22 +147,22 @@ def read(
         time.sleep(1)
 
 
-def write(asked: Client, endpoint: str, method: str, body: object = None) -> None:
+def write(client: Client, endpoint: str, method: str, body: object = None) -> None:
     """Send a write request to a member that has a master. Raises Failed, or Unsure if the response was lost."""
-    available = serving(views(asked))
+    available = serving(views(client))
     if not available:
         raise Failed("no Elasticsearch member has a master")
-    asked.request_member(available[0], endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
+    client.request_member(available[0], endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
 
 
 def write_with_retry(
-    asked: Client, where: str, method: str, body: object = None, retry_for: float = ELECTION_TIMEOUT
+    client: Client, where: str, method: str, body: object = None, retry_for: float = ELECTION_TIMEOUT
 ) -> None:
     """Retry an idempotent write request until it succeeds. Raises Failed after the timeout."""
     deadline = time.monotonic() + retry_for
     while True:
         try:
-            return write(asked, where, method, body)
+            return write(client, where, method, body)
         except Failed as error:
             permanent = isinstance(error, Refused) and error.status != HTTPStatus.SERVICE_UNAVAILABLE
             if permanent or time.monotonic() >= deadline:

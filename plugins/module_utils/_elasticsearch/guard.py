@@ -84,7 +84,7 @@ class State:
         """Whether the member has never joined a cluster, or is unreachable and not seen by any other member."""
         view = self.views[name]
         if isinstance(view, View):
-            return view.alone
+            return view.never_joined
         return not any(name in other.nodes for other in self.views.values() if isinstance(other, View))
 
     def is_leader(self, name: str) -> bool:

@@ -99,7 +99,7 @@ def _needs_upgrade(client: Client, member: str, shard: Mapping[str, Any]) -> boo
 def mixed_versions(nodes: Mapping[str, Any]) -> list[str]:
     """Report mixed versions, given the response of `_nodes`."""
     distinct = sorted({str(node["version"]) for node in nodes["nodes"].values()})
-    return [f"the members have different versions: {', '.join(distinct)}"] if len(distinct) > 1 else []
+    return [f"the members run different versions: {', '.join(distinct)}"] if len(distinct) > 1 else []
 
 
 def allocation_restrictions(settings: Mapping[str, Any]) -> list[str]:

@@ -97,14 +97,14 @@ def get_key_info(
     Raises Failed if no member responds within the timeout (in seconds).
     """
     try:
-        said: dict[str, Any] = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", retry_for)[
+        info: dict[str, Any] = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", retry_for)[
             "api_keys"
         ][0]
     except Refused as error:
         if error.status == HTTPStatus.UNAUTHORIZED:
             return None
         raise
-    return said
+    return info
 
 
 class Keys:

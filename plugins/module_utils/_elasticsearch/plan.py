@@ -67,12 +67,14 @@ KINDS: Mapping[str, Kind] = {
     "settings": Kind(
         "cluster setting",
         "/_cluster/settings",
-        lambda said: dict(said["persistent"]),
+        lambda response: dict(response["persistent"]),
         "/_cluster/settings?flat_settings=true",
     ),
     "repositories": Kind("snapshot repository", "/_snapshot", _parse_repositories),
     "snapshot_lifecycles": Kind(
-        "snapshot lifecycle", "/_slm/policy", lambda said: {name: entry["policy"] for name, entry in said.items()}
+        "snapshot lifecycle",
+        "/_slm/policy",
+        lambda response: {name: entry["policy"] for name, entry in response.items()},
     ),
     "lifecycles": Kind("lifecycle", "/_ilm/policy", _parse_policies),
     "pipelines": Kind("ingest pipeline", "/_ingest/pipeline", _parse_named),
@@ -203,10 +205,10 @@ def password_digest(held: str, password: str) -> str:
     return hashlib.sha256(f"{held}\n{password}".encode()).hexdigest()[:32]
 
 
-def ledger_body(ledger: Mapping[Key, Fingerprints], seals: Mapping[str, str] | None = None) -> dict[str, Any]:
+def ledger_body(ledger: Mapping[Key, Fingerprints], digests: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return the component template that holds a ledger."""
     objects = sorted([*key, *fingerprints] for key, fingerprints in ledger.items())
-    return {"template": {}, "_meta": {"format": 1, "objects": objects, "seals": dict(seals or {})}}
+    return {"template": {}, "_meta": {"format": 1, "objects": objects, "seals": dict(digests or {})}}
 
 
 @dataclass

@@ -64,13 +64,13 @@ class Cluster:
 class Plan:
     """A restore plan, with index names as in the snapshot.
 
-    `names`: the indices to restore. `left`: those skipped because they exist. `whole`: restore the global state too.
+    `names`: the indices to restore. `left`: those skipped because they exist. `global_state`: restore that too.
     `detach`: remove the lifecycle policy from the indices. `notes`: warnings for the operator.
     """
 
     names: Sequence[str] = ()
     left: Sequence[str] = ()
-    whole: bool = False
+    global_state: bool = False
     detach: bool = False
     notes: Sequence[str] = ()
 
@@ -79,34 +79,36 @@ def _abbreviate(names: Sequence[str]) -> str:
     return ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
 
 
-def plan(wish: RestoreRequest, snapshot: Snapshot, cluster: Cluster) -> Plan:
+def plan(request: RestoreRequest, snapshot: Snapshot, cluster: Cluster) -> Plan:
     """Decide what to restore. Raises Failed if a requested index exists, or if the snapshot has nothing to restore."""
     selected = [
         name
         for name in snapshot.names
-        if name in wish.names or (matches(name, wish.names or ["*"]) and not matches(name, AUTOMATIC))
+        if name in request.names or (matches(name, request.names or ["*"]) and not matches(name, AUTOMATIC))
     ]
-    existing = [name for name in selected if wish.prefix + name in cluster.names]
-    selective = bool(wish.names or wish.prefix)
+    existing = [name for name in selected if request.prefix + name in cluster.names]
+    selective = bool(request.names or request.prefix)
     if existing and selective:
         raise Failed(
-            f"nothing was restored: {_abbreviate([wish.prefix + name for name in existing])} exists. Delete it first, or "
-            "restore under another name with elasticsearch_restore_prefix"
+            f"nothing was restored: {_abbreviate([request.prefix + name for name in existing])} exists. "
+            "Delete it first, or restore under another name with elasticsearch_restore_prefix"
         )
-    if not selected and wish.global_state != "always":
+    if not selected and request.global_state != "always":
         raise Failed(
             f"nothing was restored: snapshot {snapshot} has no matching application indices. To restore only its "
             "users and templates, add -e elasticsearch_restore_global_state=always"
         )
     conflict = _global_state_conflict(snapshot, cluster)
-    global_state = wish.global_state == "always" or (wish.global_state == "auto" and not selective and not conflict)
+    global_state = request.global_state == "always" or (
+        request.global_state == "auto" and not selective and not conflict
+    )
     notes = []
     if global_state:
         notes.append(
             "API keys were restored from the snapshot: run `holdfast deploy` to renew the keys and users of other "
             "services"
         )
-    elif wish.global_state == "auto" and not selective:
+    elif request.global_state == "auto" and not selective:
         notes.append(
             f"users, roles, API keys, templates, policies and settings were not restored, because {conflict}. To "
             "restore them too, add -e elasticsearch_restore_global_state=always"
@@ -164,10 +166,10 @@ def _unavailable(client: Client, names: Sequence[str], seconds: float) -> list[s
 def _start(client: Client, copy: StoredBackup, planned: Plan, prefix: str) -> None:
     body: dict[str, Any] = {
         "indices": list(planned.names) or ["-*"],
-        "include_global_state": planned.whole,
+        "include_global_state": planned.global_state,
         "include_aliases": not prefix,
         # Without the global state, system indices are left unchanged.
-        **({} if planned.whole else {"feature_states": ["none"]}),
+        **({} if planned.global_state else {"feature_states": ["none"]}),
         **({"ignore_index_settings": ["index.lifecycle.name"]} if planned.detach else {}),
         **({"rename_pattern": "^(.+)$", "rename_replacement": f"{prefix}$1"} if prefix else {}),
     }
@@ -190,8 +192,8 @@ def _await(client: Client, names: Sequence[str]) -> None:
 def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str = "") -> int:
     """Run a restore plan, wait until the indices are available, and return the document count. Raises Failed."""
     names = [prefix + name for name in found.names]
-    saved = accounts.save(client) if found.whole else None
-    if names or found.whole:
+    saved = accounts.save(client) if found.global_state else None
+    if names or found.global_state:
         _start(client, snapshot.copy, found, prefix)
     if saved is not None:
         # The indices and the new security index appear together. Applications may log in long before recovery ends.

@@ -156,8 +156,8 @@ def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
         others = put(key)
         if others - obsolete:
             raise Failed(
-                f"{rules.display_name(key)}: its patterns overlap those of {', '.join(sorted(others - obsolete))} at the "
-                "same priority; give one of them another priority"
+                f"{rules.display_name(key)}: its patterns overlap those of {', '.join(sorted(others - obsolete))} "
+                "at the same priority; give one of them another priority"
             )
         if others:
             put(key, priority=int(found.writes[key].get("priority") or 0) + 1)

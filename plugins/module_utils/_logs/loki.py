@@ -80,24 +80,24 @@ def format_streams(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]
     ]
 
 
-def _request(asked: rest.Client, endpoint: str, **options: object) -> Any:
+def _request(client: rest.Client, endpoint: str, **options: object) -> Any:
     """Query the members in turn until one responds. Raises Failed."""
     try:
-        return asked.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", retry_for=10, timeout=60)[1]["data"][
+        return client.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", retry_for=10, timeout=60)[1]["data"][
             "result"
         ]
     except rest.UnavailableError as error:
         raise Failed(str(error)) from error
 
 
-def search(asked: rest.Client, params: Mapping[str, Any]) -> list[str]:
+def search(client: rest.Client, params: Mapping[str, Any]) -> list[str]:
     """Return the latest matching log records, oldest first. Raises Failed."""
     start_ns, limit = start_time(params["since"], time.time()), params["last"]
-    return format_streams(_request(asked, "query_range", query=query(params), start=start_ns, limit=limit), limit)
+    return format_streams(_request(client, "query_range", query=query(params), start=start_ns, limit=limit), limit)
 
 
-def silent_hosts(asked: rest.Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
+def silent_hosts(client: rest.Client, hosts: Sequence[str], minutes: int, text: str = "") -> list[str]:
     """Return the hosts that sent no log record, or none with this text, in the last minutes. Raises Failed."""
     contains = f" |= {_quoted(text)} " if text else ""
-    series = _request(asked, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
+    series = _request(client, "query", query=f'sum by (host) (count_over_time({{host=~".+"}}{contains}[{minutes}m]))')
     return sorted(set(hosts) - {sample["metric"].get("host") for sample in series})

@@ -108,8 +108,8 @@ def check_toolchain(go: str) -> str:
     if binary is None:
         raise Failed(
             f"no `go` in PATH, but building artifacts requires it: install Go {go} from go.dev/dl, or Go "
-            f"{_dotted(MIN_VERSION)} or newer (Debian 13: apt-get install golang-go), which downloads {go} automatically "
-            "through the Go module proxy"
+            f"{_dotted(MIN_VERSION)} or newer (Debian 13: apt-get install golang-go), which downloads {go} "
+            "automatically through the Go module proxy"
         )
     local = run([binary, "env", "GOVERSION"], env={"GOTOOLCHAIN": "local"}).out.strip()
     numbers = tuple(int(number) for number in re.findall(r"\d+", local)[:2])

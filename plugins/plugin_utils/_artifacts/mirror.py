@@ -60,12 +60,12 @@ def resolve_directory(named: str | None = None) -> Path:
 
 @dataclass(frozen=True)
 class Mirror:
-    """A mirror for one host architecture and one source (release or build). `say` receives progress messages."""
+    """A mirror for one host architecture and one source (release or build). `report` receives progress messages."""
 
     directory: Path
     architecture: str
     source: str
-    say: ProgressCallback = print
+    report: ProgressCallback = print
 
     def directory_for(self, artifact: Artifact, kind: str = "files") -> Path:
         """Return an artifact's directory. kind: `files` for the archives, or `build` for their input binaries."""
@@ -90,11 +90,11 @@ class Mirror:
         for artifact in artifacts:
             started, title = time.monotonic(), f"{artifact.name} {artifact.version}"
             if self.source not in artifact.sources():
-                self.say(f"{title}: upstream publishes only images, which hosts pull")
+                self.report(f"{title}: upstream publishes only images, which hosts pull")
             elif self._create_once(self.directory_for(artifact), partial(self._create_archives, artifact)):
-                self.say(f"{title}: done in {time.monotonic() - started:.1f} s")
+                self.report(f"{title}: done in {time.monotonic() - started:.1f} s")
             else:
-                self.say(f"{title}: already in the mirror")
+                self.report(f"{title}: already in the mirror")
 
     def list_downloads(self, artifacts: Iterable[Artifact]) -> list[dict[str, str]]:
         """List a site's downloads for these artifacts as {artifact, version, url, sum}.
@@ -164,7 +164,7 @@ class Mirror:
             try:
                 fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
-                self.say(f"waiting for another run to finish creating {target.name}")
+                self.report(f"waiting for another run to finish creating {target.name}")
                 fcntl.flock(handle, fcntl.LOCK_EX)
             yield
 
@@ -190,7 +190,7 @@ class Mirror:
                 "directory": artifact.directory,
             }
         for image in artifact.images if self.source == "build" else ():
-            self.say(f"{artifact.name} {artifact.version}: assembling {image.reference}")
+            self.report(f"{artifact.name} {artifact.version}: assembling {image.reference}")
             file = staging / f"{image.name}.image.tar"
             base = self._base(image.packages) if image.packages else None
             content = artifacts_image.Content(
@@ -216,7 +216,7 @@ class Mirror:
         target = self.directory / f"debian-{suite}-{self.architecture}-{key}"
 
         def make(staging: Path) -> dict[str, Any]:
-            self.say(f"Debian {suite}: downloading {', '.join(names)} with dependencies")
+            self.report(f"Debian {suite}: downloading {', '.join(names)} with dependencies")
             work = staging / WORK
             work.mkdir()
             versions = debian_tree.make(names, self.architecture, work, staging / BASE)
@@ -231,11 +231,11 @@ class Mirror:
         work, title, built = staging / WORK, f"{artifact.name} {artifact.version}", None
         work.mkdir()
         if self.source == "release":
-            self.say(f"{title}: downloading the upstream release")
+            self.report(f"{title}: downloading the upstream release")
             release.fetch(artifact, self.architecture, work, staging)
         else:
             built = go.check_toolchain(artifact.go)
-            self.say(f"{title}: building with {built}")
+            self.report(f"{title}: building with {built}")
             go.build(artifact, self.architecture, work, staging)
         shutil.rmtree(work)
         binaries = {
@@ -248,9 +248,9 @@ class Mirror:
         expected = artifact.build.sha256.get(self.architecture) if artifact.build and built else None
         if expected and expected != combined_checksum(binaries):
             raise Failed(
-                f"{artifact.name}: the binaries built with {built} have checksum {combined_checksum(binaries)}, but the lock file "
-                f"expects {expected}: the sources differ from the pinned ones, or the lock file's checksum is for "
-                "another version"
+                f"{artifact.name}: the binaries built with {built} have checksum {combined_checksum(binaries)}, "
+                f"but the lock file expects {expected}: the sources differ from the pinned ones, or the lock file's "
+                "checksum is for another version"
             )
         return {"programs": binaries, "built": built}
 

@@ -29,11 +29,12 @@ tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
 login = base64.b64encode(f"{user}:{password}".encode()).decode()
 headers = {"Authorization": "Basic " + login, "Content-Type": "application/json"}
 data = None if body is None else json.dumps(body).encode()
+request = urllib.request.Request(url, data, headers, method=method)
 try:
-    answer = urllib.request.urlopen(urllib.request.Request(url, data, headers, method=method), context=tls, timeout=20)
+    response = urllib.request.urlopen(request, context=tls, timeout=20)
 except urllib.error.HTTPError as refused:
-    answer = refused
-print(json.dumps([answer.status, json.loads(answer.read() or b"null")]))
+    response = refused
+print(json.dumps([response.status, json.loads(response.read() or b"null")]))
 """
 #: Maximum number of results of a search.
 PAGE = 10_000

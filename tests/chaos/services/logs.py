@@ -38,7 +38,7 @@ class Logs(elasticsearch.Elasticsearch):
             return len(numbers) == len(before) > 0
 
         eventually(is_stable, 600, "all log records have arrived", pause=10)
-        return {"the store": numbers}
+        return {"the log backend": numbers}
 
     def _stored_numbers(self, run: str) -> list[int]:
         """Return the number of every stored record, including duplicates."""

@@ -133,9 +133,9 @@ def test_artifact_install_rejection_download_and_rollback_on_a_host(
         {"name": "missing", "lock": locks["2.0.0"], "directory": str(empty)},
         {"name": "foreign", "lock": locks["2.0.0"], "directory": str(foreign)},
     )
-    assert "is damaged: its sum is" in output["damaged"]["msg"]
-    assert "holdfast-test 2.0.0 for amd64: the mirror has nothing of it" in output["missing"]["msg"]
-    assert "is for arm64, expected amd64" in output["foreign"]["msg"]
+    assert "is corrupt: its checksum is" in output["damaged"]["msg"]
+    assert "holdfast-test 2.0.0 for amd64: the mirror has no archive" in output["missing"]["msg"]
+    assert "is built for arm64, expected amd64" in output["foreign"]["msg"]
     assert installed_checksum() == built["1.0.0"]
 
     url = f"http://{gateway}:{mirror_port}"

@@ -53,7 +53,7 @@ def test_cluster_settings_get_dotted_names(declared: dict[str, Any]) -> None:
         ("repositories", {"s": {"type": "fs", "location": "/s"}}, None, "repositories.s.location: unknown key"),
         ("repositories", {"s": {"type": "fs"}}, None, "repositories.s.settings.location: a repository of type fs"),
         ("repositories", {"s": "/s"}, None, "repositories.s: needs `type`"),
-        ("roles", {"shop": "all"}, None, "elasticsearch_roles.shop: has to be a mapping"),
+        ("roles", {"shop": "all"}, None, "elasticsearch_roles.shop: must be a mapping"),
         ("pipelines", {"file": PIPELINE}, PIPELINE, "file.json: ingest pipeline file is also declared in elastics"),
         ("pipelines", {}, POLICY, "file.json: no ingest pipeline found"),
         ("index_templates", {}, [TEMPLATE], "file.json: no index template found"),

@@ -86,7 +86,9 @@ def test_image_missing_from_the_mirror_is_refused_unless_pull_is_set() -> None:
     assert (mirrored.sha256, unmirrored.sha256) == ("s", "")
     artifact_images.require_available([mirrored], "arm64", pull=False)
     artifact_images.require_available([unmirrored], "amd64", pull=True)
-    with pytest.raises(Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; fill it"):
+    with pytest.raises(
+        Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; fill the mirror"
+    ):
         artifact_images.require_available([unmirrored], "amd64", pull=False)
 
 
@@ -131,7 +133,7 @@ def test_nothing_is_imported_when_an_archive_is_corrupt(tmp_path: Path, containe
     images = [archive(tmp_path, "one"), archive(tmp_path, "two")]
     Path(images[1].url).write_text("something else")
     with pytest.raises(
-        Failed, match=r"two: .*two\.image\.tar is damaged: its sum is [0-9a-f]{64}, expected [0-9a-f]{64}"
+        Failed, match=r"two: .*two\.image\.tar is corrupt: its checksum is [0-9a-f]{64}, expected [0-9a-f]{64}"
     ):
         artifact_images.install(images, {})
     assert containerd.calls == []
@@ -143,5 +145,5 @@ def test_nothing_is_imported_when_an_archive_is_corrupt(tmp_path: Path, containe
 def test_import_fails_when_the_expected_id_is_not_listed(tmp_path: Path, containerd: Containerd) -> None:
     (other,) = [archive(tmp_path, "one")]
     image = artifact_images.Image("one", "one", "sha256:expected", other.sha256)
-    with pytest.raises(Failed, match="one: imported, and containerd does not show it with the id"):
+    with pytest.raises(Failed, match="one: imported, but containerd does not list the image ID"):
         artifact_images.install([image], {other.sha256: other.url})

@@ -32,20 +32,20 @@ class Site:
         self.mirror.mkdir()
         self.files: dict[str, str] = {}
 
-    def offer(self, version: str, programs: tuple[str, ...] = ("one", "two"), machine: int = AMD64) -> dict[str, Any]:
+    def offer(self, version: str, binaries: tuple[str, ...] = ("one", "two"), machine: int = AMD64) -> dict[str, Any]:
         """Add a version to the mirror and return the controller's description of it."""
         work = self.mirror / version
         work.mkdir(exist_ok=True)
-        for name in programs:
+        for name in binaries:
             content = "same" if name == "same" else f"{name} {version}"
             header = b"\x7fELF\x02\x01" + bytes(12) + struct.pack("<H", machine)
             (work / name).write_bytes(header + content.encode())
         archive = self.mirror / f"{version}.tar"
-        image.archive({name: work / name for name in programs}, archive)
+        image.archive({name: work / name for name in binaries}, archive)
         digest = hashlib.sha256(archive.read_bytes()).hexdigest()
         self.files[digest] = str(archive)
         offer = {"key": "k", "sha256": digest, "size": archive.stat().st_size, "url": ""}
-        metadata = {"name": "demo", "version": version, "programs": list(programs), "directory": str(self.links)}
+        metadata = {"name": "demo", "version": version, "binaries": list(binaries), "directory": str(self.links)}
         return {**metadata, "offers": {"amd64": [offer], "arm64": []}}
 
     def host(self, machine: str = "x86_64") -> artifact.Host:
@@ -134,7 +134,7 @@ def corrupt(site: Site, wanted: dict[str, Any]) -> str:
     content = bytearray(archive.read_bytes())
     content[512 + 30] ^= 1
     archive.write_bytes(content)
-    return r"demo 2\.0\.0: .*/2\.0\.0\.tar is damaged: its sum is [0-9a-f]{64}, expected [0-9a-f]{64}"
+    return r"demo 2\.0\.0: .*/2\.0\.0\.tar is corrupt: its checksum is [0-9a-f]{64}, expected [0-9a-f]{64}"
 
 
 def truncated(site: Site, wanted: dict[str, Any]) -> str:
@@ -150,22 +150,22 @@ def removed(site: Site, wanted: dict[str, Any]) -> str:
 
 def wrong_architecture(site: Site, wanted: dict[str, Any]) -> str:
     wanted["offers"] = site.offer("2.0.0", machine=ARM64)["offers"]
-    return r"demo 2\.0\.0: one in .*/2\.0\.0\.tar is for arm64, expected amd64"
+    return r"demo 2\.0\.0: one in .*/2\.0\.0\.tar is built for arm64, expected amd64"
 
 
 def wrong_binaries(site: Site, wanted: dict[str, Any]) -> str:
-    wanted["programs"] = ["one", "three"]
-    return r"demo 2\.0\.0: .* has one, two, expected one, three"
+    wanted["binaries"] = ["one", "three"]
+    return r"demo 2\.0\.0: .* contains one, two, expected one, three"
 
 
 def not_in_the_mirror(site: Site, wanted: dict[str, Any]) -> str:
     wanted["offers"]["amd64"][0]["sha256"] = ""
-    return r"demo 2\.0\.0 for amd64: the mirror has nothing of it; fill it"
+    return r"demo 2\.0\.0 for amd64: the mirror has no archive; fill the mirror"
 
 
 def other_architectures_only(site: Site, wanted: dict[str, Any]) -> str:
     wanted["offers"] = {"amd64": [], "arm64": wanted["offers"]["amd64"]}
-    return r"demo 2\.0\.0 for amd64: the mirror has it for arm64 only"
+    return r"demo 2\.0\.0 for amd64: the mirror has an archive for arm64 only"
 
 
 @pytest.mark.parametrize(
@@ -186,15 +186,15 @@ def test_invalid_artifact_fails_and_changes_nothing(site: Site, fault: Any) -> N
 
 def test_unmanaged_file_is_not_overwritten(site: Site) -> None:
     site.links.mkdir()
-    (site.links / "one").write_text("by hand")
-    with pytest.raises(Failed, match=r"bin/one: is there and not ours, so demo is not installed over it"):
+    (site.links / "one").write_text("unmanaged")
+    with pytest.raises(Failed, match=r"bin/one: exists and is not managed by Holdfast, so demo was not installed"):
         site.apply(site.offer("1.0.0"))
-    assert (site.links / "one").read_text() == "by hand"
+    assert (site.links / "one").read_text() == "unmanaged"
     assert not site.root.exists()
 
 
 def test_unsupported_architecture_is_refused() -> None:
-    with pytest.raises(Failed, match="this host is a riscv64; there are artifacts for aarch64, x86_64"):
+    with pytest.raises(Failed, match="unsupported host architecture riscv64; artifacts exist for aarch64, x86_64"):
         artifact.Host("riscv64", {})
 
 

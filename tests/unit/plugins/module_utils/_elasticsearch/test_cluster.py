@@ -26,7 +26,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
 
 NAMES = frozenset("abc")
 HEALTHY = View("a", NAMES)
-NEW = View(alone=True)
+NEW = View(never_joined=True)
 #: Health report from 8.19.21 for a member that started without data and without `cluster.initial_master_nodes`.
 REPORT = {
     "indicators": {
@@ -69,11 +69,11 @@ def test_cluster_state_is_parsed_into_master_and_members() -> None:
         pytest.param({"a": HEALTHY, "b": NEW, "c": "refused"}, True, id="a new member beside a cluster"),
         pytest.param(
             {"a": NEW, "b": NEW, "c": "refused"},
-            "c may have the cluster's data",
+            "c may hold the cluster's data",
             id="an unreachable member may have data",
         ),
         pytest.param(
-            {"a": NEW, "b": View(), "c": NEW}, "b can't choose a master", id="an existing member waits for quorum"
+            {"a": NEW, "b": View(), "c": NEW}, "b cannot elect a master", id="an existing member waits for quorum"
         ),
     ],
 )
@@ -88,18 +88,20 @@ def test_existing_cluster_is_detected_from_member_views(views: dict[str, View | 
         pytest.param({"a": HEALTHY, "b": HEALTHY, "c": HEALTHY}, [], id="healthy"),
         pytest.param(
             {"a": View("a", frozenset("ab")), "b": View("a", frozenset("ab")), "c": "refused"},
-            ["c gives no answer: refused", "a does not see c", "b does not see c"],
+            ["c is unreachable: refused", "a does not see c", "b does not see c"],
             id="one member is down",
         ),
         pytest.param(
-            {"a": HEALTHY, "b": HEALTHY, "c": View()}, ["c hears of no master"], id="one member is partitioned"
+            {"a": HEALTHY, "b": HEALTHY, "c": View()}, ["c has not discovered a master"], id="one member is partitioned"
         ),
         pytest.param(
             {"a": View("a", frozenset("a")), "b": View("b", frozenset("b"))},
-            ["a does not see b", "b does not see a", "the members follow several masters: a, b"],
+            ["a does not see b", "b does not see a", "the members report different masters: a, b"],
             id="split brain",
         ),
-        pytest.param({"a": HEALTHY, "b": HEALTHY}, ["c is a member, and nobody declared it"], id="undeclared member"),
+        pytest.param(
+            {"a": HEALTHY, "b": HEALTHY}, ["c is in the cluster but not in the inventory"], id="undeclared member"
+        ),
     ],
 )
 def test_health_check_reports_membership_problems(views: dict[str, View | str], problems: list[str]) -> None:
@@ -119,8 +121,8 @@ def test_indices_with_unassigned_shards_are_reported_once() -> None:
         shard("lost", "UNASSIGNED", "p"),
     ]
     assert health.unassigned(shards) == [
-        "1 indices can't be read or written in part, such as lost",
-        "1 indices lack copies, such as thin",
+        "1 indices have unavailable primary shards, such as lost",
+        "1 indices are missing replicas, such as thin",
     ]
     assert health.unassigned(shards[:2]) == []
 
@@ -152,7 +154,7 @@ def test_replica_blocked_only_by_node_version_does_not_block_an_upgrade(refusing
         "/_cluster/allocation/explain": {"node_allocation_decisions": [{"node_name": "a", "deciders": deciders}]},
         "/_all/_settings": {},
     }
-    member: Any = SimpleNamespace(ask=lambda _member, path, **_: responses[path.partition("?")[0]])
+    member: Any = SimpleNamespace(request_member=lambda _member, path, **_: responses[path.partition("?")[0]])
     assert len(health.problems(member, "a", "8.19.22")) == problems
 
 
@@ -185,18 +187,19 @@ def test_zones_whose_shards_would_not_fit_elsewhere_are_reported(
 def test_interrupted_restart_or_removal_is_reported() -> None:
     restricted = {"persistent": {ALLOCATION: "primaries"}, "transient": {}}
     assert health.allocation_restrictions(restricted) == [
-        f"{ALLOCATION} is primaries, so that lost copies are not made anew"
+        f"{ALLOCATION} is primaries, so missing replicas are not allocated"
     ]
     assert health.allocation_restrictions({"persistent": {}, "transient": {}}) == []
     removing = {"persistent": {EXCLUDED: add_exclusion("x-*", "b")}, "transient": {}}
     assert health.allocation_restrictions(removing) == [
-        "b gets no copies, since its removal was cut off: remove it, or run the site"
+        "b is excluded from shard allocation because its removal was interrupted: repeat the removal, or "
+        "run `holdfast deploy`"
     ]
 
 
 def test_mixed_versions_are_reported() -> None:
     nodes = {"nodes": {"1": {"version": "8.19.21"}, "2": {"version": "8.11.0"}}}
-    assert health.mixed_versions(nodes) == ["the members have different versions: 8.11.0, 8.19.21"]
+    assert health.mixed_versions(nodes) == ["the members run different versions: 8.11.0, 8.19.21"]
     assert health.mixed_versions({"nodes": {"1": {"version": "8.19.21"}}}) == []
 
 
@@ -218,7 +221,7 @@ C_DOWN = {"a": View("a", frozenset("ab")), "b": View("a", frozenset("ab")), "c":
         pytest.param(
             State(ALL_UP, [*SHARDS, Shard("lonely", "0", "UNASSIGNED")]),
             "c",
-            ["nobody else has a copy of lonely"],
+            ["no other member has an active shard copy of lonely"],
             id="the replica is missing",
         ),
         pytest.param(
@@ -227,13 +230,13 @@ C_DOWN = {"a": View("a", frozenset("ab")), "b": View("a", frozenset("ab")), "c":
         pytest.param(
             State(ALL_UP, [*SHARDS, Shard("new", "0", "INITIALIZING", "b")]),
             "a",
-            ["copies are on their way: new"],
+            ["shards are initializing or relocating: new"],
             id="a replica is initializing",
         ),
         pytest.param(
             State(C_DOWN, SHARDS),
             "a",
-            ["b does not see c", "c does not answer: refused"],
+            ["b does not see c", "c is unreachable: refused"],
             id="another member is down",
         ),
         pytest.param(State(C_DOWN, SHARDS), "c", [], id="the member itself is down"),

@@ -79,8 +79,8 @@ def test_key_is_kept_unless_aging_unmanaged_or_expiration_changed(
 
 
 def test_only_unused_keys_that_are_still_marked_are_surplus() -> None:
-    api_keys = [key("used"), key("of before"), {**key("told"), "metadata": {}}, {**key("by hand"), "metadata": None}]
-    assert obsolete_keys(api_keys, "used") == ["of before"]
+    api_keys = [key("used"), key("previous"), {**key("expiring"), "metadata": {}}, {**key("manual"), "metadata": None}]
+    assert obsolete_keys(api_keys, "used") == ["previous"]
 
 
 class Cluster:
@@ -89,12 +89,12 @@ class Cluster:
     def __init__(self) -> None:
         self.members, self.ca = {"a": "https://a:9200"}, "/ca"
         self.keys: dict[str, dict[str, Any]] = {}
-        self.asked: list[str] = []
+        self.methods: list[str] = []
         self.refusal: Failed | None = None
 
-    def ask(self, _: str, path: str, *, method: str, body: Any, seconds: float) -> Any:
+    def request_member(self, _: str, path: str, *, method: str, body: Any, seconds: float) -> Any:
         assert seconds
-        self.asked.append(method)
+        self.methods.append(method)
         if self.refusal:
             raise self.refusal
         if method == "GET":
@@ -119,7 +119,7 @@ class Cluster:
         encoded = base64.b64encode(f"{identity}:v1".encode()).decode()
         return {"id": identity, "name": body["name"], "api_key": "v1", "encoded": encoded}
 
-    def living(self, days: float = 2) -> list[str]:
+    def valid_ids(self, days: float = 2) -> list[str]:
         """Return the IDs of the keys that stay valid for more than `days`."""
         cutoff = (time.time() + days * DAY) * 1000
         return [name for name, api_key in self.keys.items() if api_key.get("expiration", cutoff + 1) > cutoff]
@@ -153,11 +153,11 @@ def run(cluster: Cluster, file: Path, declared: Mapping[str, Any] = DECLARED, *,
 def test_key_creation_is_idempotent(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "key.json"
     assert run(cluster, file, check=True)
-    assert not cluster.asked  # there may be no cluster yet
+    assert not cluster.methods  # there may be no cluster yet
     assert run(cluster, file)
     assert not run(cluster, file, check=True)
     assert not run(cluster, file)
-    assert cluster.living() == ["identity0"]
+    assert cluster.valid_ids() == ["identity0"]
 
 
 def test_role_change_updates_the_key_in_place(cluster: Cluster, tmp_path: Path) -> None:
@@ -170,22 +170,22 @@ def test_role_change_updates_the_key_in_place(cluster: Cluster, tmp_path: Path) 
     assert (file.read_text(), cluster.keys["identity0"]["role_descriptors"]) == (before, {})
 
 
-@pytest.mark.parametrize("cause", ["the file", "a letter", "the time", "the end"])
+@pytest.mark.parametrize("cause", ["file deleted", "key corrupted", "renewal due", "expiration changed"])
 def test_replaced_key_stays_valid_for_one_day(cluster: Cluster, tmp_path: Path, cause: str) -> None:
     file, declared = tmp_path / "key.json", dict(DECLARED)
     run(cluster, file)
-    if cause == "the file":
+    if cause == "file deleted":
         file.unlink()
-    elif cause == "a letter":
+    elif cause == "key corrupted":
         file.write_text(json.dumps({"encoded": base64.b64encode(b"identity0:v").decode()}))
-    elif cause == "the time":
+    elif cause == "renewal due":
         cluster.keys["identity0"]["creation"] -= 300 * DAY * 1000
     else:
         declared["expiration"] = ""
     assert run(cluster, file, declared, check=True)
     assert run(cluster, file, declared)
     assert not run(cluster, file, declared)
-    assert (cluster.living(), cluster.living(0.9)) == (["identity1"], ["identity0", "identity1"])
+    assert (cluster.valid_ids(), cluster.valid_ids(0.9)) == (["identity1"], ["identity0", "identity1"])
 
 
 def test_keys_from_killed_runs_expire_and_the_active_key_is_kept(cluster: Cluster, tmp_path: Path) -> None:
@@ -196,14 +196,14 @@ def test_keys_from_killed_runs_expire_and_the_active_key_is_kept(cluster: Cluste
     assert run(cluster, file, check=True)
     assert run(cluster, file)
     assert not run(cluster, file)
-    assert cluster.living() == ["identity0"]
+    assert cluster.valid_ids() == ["identity0"]
 
 
 @pytest.mark.parametrize(
     ("status", "message"),
     [
         (403, "one of its roles needs the cluster privilege manage_own_api_key"),
-        (400, "does not take this API key: no such privilege"),
+        (400, "rejected the API key request: no such privilege"),
         (401, "no such privilege"),
     ],
 )
@@ -213,7 +213,7 @@ def test_api_key_refusals_are_explained(cluster: Cluster, tmp_path: Path, status
         run(cluster, tmp_path / "key.json")
 
 
-@pytest.mark.parametrize("refusal", [Refused("wrong user name or password", 401), Unreachable("nobody answers")])
+@pytest.mark.parametrize("refusal", [Refused("wrong user name or password", 401), Unreachable("no member responds")])
 def test_check_mode_tolerates_a_missing_user_or_cluster(cluster: Cluster, tmp_path: Path, refusal: Failed) -> None:
     file = tmp_path / "key.json"
     run(cluster, file)
@@ -226,9 +226,11 @@ def test_check_mode_tolerates_a_missing_user_or_cluster(cluster: Cluster, tmp_pa
     [
         pytest.param(key(expires=90, created=0), "", id="recent key"),
         pytest.param(
-            key(expires=30, created=-70), "the API key x ends in 30 days: run the site", id="key expires soon"
+            key(expires=30, created=-70),
+            "the API key x expires in 30 days: run `holdfast deploy`",
+            id="key expires soon",
         ),
-        pytest.param(None, "h: does not take the API key", id="key is rejected"),
+        pytest.param(None, "h: the API key was rejected", id="key is rejected"),
     ],
 )
 def test_login_check_fails_for_an_expiring_or_rejected_key(

@@ -33,8 +33,8 @@ def test_json_file_is_serialized_to_a_single_line(value):
 @pytest.mark.parametrize(
     ("value", "message"),
     [
-        ({"client": {}}, "has names below it"),
-        ({}, "has names below it"),
+        ({"client": {}}, "has nested keys"),
+        ({}, "has nested keys"),
         (None, "has no value"),
         ("", "has no value"),
         ("a\nb", "has several lines"),

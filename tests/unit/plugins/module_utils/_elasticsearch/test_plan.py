@@ -86,18 +86,18 @@ def converged(applied: rules.Objects = APPLIED) -> rules.Objects:
         pytest.param(
             {},
             {("settings", rules.ALLOCATION): "primaries"},
-            ["let lost copies be made anew, which a restart that was cut off had stopped"],
+            ["re-enable replica allocation after an interrupted restart"],
             [],
             id="interrupted restart",
         ),
         pytest.param(
             {},
-            {("settings", rules.EXCLUDED): rules.add_exclusion("by-hand", "data-b1")},
-            ["let all members have copies again, which a removal that was cut off had stopped"],
+            {("settings", rules.EXCLUDED): rules.add_exclusion("manual", "data-b1")},
+            ["clear the allocation exclusion of an interrupted member removal"],
             [],
             id="interrupted removal",
         ),
-        pytest.param({}, {("settings", rules.EXCLUDED): "by-hand"}, [], [], id="member drained manually"),
+        pytest.param({}, {("settings", rules.EXCLUDED): "manual"}, [], [], id="member drained manually"),
         pytest.param(
             WANTED,
             {**converged(), (rules.TRANSIENT, SETTING[1]): "5", (rules.TRANSIENT, "undeclared"): "1"},
@@ -132,8 +132,11 @@ def test_vanished_objects_update_the_ledger_without_reported_steps() -> None:
 @pytest.mark.parametrize(
     ("declared", "reason"),
     [
-        ({"roles": {"shop": "all"}}, "elasticsearch_roles.shop: has to be a mapping, and is 'all'"),
-        ({"component_templates": {LEDGER: {}}}, f"elasticsearch_component_templates.{LEDGER}: this name is Holdfast's"),
+        ({"roles": {"shop": "all"}}, "elasticsearch_roles.shop: must be a mapping, but is 'all'"),
+        (
+            {"component_templates": {LEDGER: {}}},
+            f"elasticsearch_component_templates.{LEDGER}: this name is reserved by Holdfast",
+        ),
     ],
 )
 def test_invalid_declaration_error_names_the_variable(declared: dict[str, Any], reason: str) -> None:
@@ -171,15 +174,15 @@ def test_object_name_is_url_encoded() -> None:
     assert rules.object_path(("pipelines", "a/b ü?")) == "/_ingest/pipeline/a%2Fb%20%C3%BC%3F"
 
 
-def test_password_seal_changes_with_the_password_or_its_hash() -> None:
-    seal = rules.password_digest("$2a$10$x", "right")
-    live = {LEDGER_KEY: rules.ledger_body({}, {"shop": seal})}
-    assert rules.read_password_digests(live) == {"shop": seal}
-    assert seal not in (rules.password_digest("$2a$10$y", "right"), rules.password_digest("$2a$10$x", "wrong"))
+def test_password_digest_changes_with_the_password_or_its_hash() -> None:
+    digest = rules.password_digest("$2a$10$x", "right")
+    live = {LEDGER_KEY: rules.ledger_body({}, {"shop": digest})}
+    assert rules.read_password_digests(live) == {"shop": digest}
+    assert digest not in (rules.password_digest("$2a$10$y", "right"), rules.password_digest("$2a$10$x", "wrong"))
     assert rules.read_password_digests({LEDGER_KEY: {"_meta": {"format": 1, "objects": []}}}) == {}
 
 
-@pytest.mark.parametrize("value", [None, "by-hand", "by-hand,x-*"])
+@pytest.mark.parametrize("value", [None, "manual", "manual,x-*"])
 def test_allocation_exclusion_is_added_and_removed_beside_existing_ones(value: str | None) -> None:
     excluded = rules.add_exclusion(value, "data-b1")
     assert excluded.endswith("data-b1")

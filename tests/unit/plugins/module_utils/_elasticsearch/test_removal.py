@@ -60,8 +60,8 @@ def test_absent_voter_is_identified_only_if_exactly_one_is_absent(voters: str, a
             "9.0.4",
             "Elasticsearch 8.19.3 cannot be upgraded to 9.0.4, which was released before it: upgrade to 9.1 or later",
         ),
-        ("8.19.21", "8.19.20", "Elasticsearch has 8.19.21, and never goes back to 8.19.20"),
-        ("9.2.0", "10.0.0", "which minor version of Elasticsearch 9 can become 10.0.0 is known to a newer Holdfast"),
+        ("8.19.21", "8.19.20", "Elasticsearch 8.19.21 cannot be downgraded to 8.19.20"),
+        ("9.2.0", "10.0.0", "a newer Holdfast is needed to determine the upgrade path from Elasticsearch 9 to 10.0.0"),
     ],
 )
 def test_unsupported_version_changes_are_refused(before: str, after: str, reason: str) -> None:

@@ -63,7 +63,7 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
         pytest.param(
             [
                 snapshot("new", 0),
-                snapshot("asked", 13 * DAY, demanded=True),
+                snapshot("on demand", 13 * DAY, demanded=True),
                 snapshot("long ago", 15 * DAY, demanded=True),
             ],
             {"hourly": 1},
@@ -71,7 +71,7 @@ def snapshot(name: str, age: float, *, cluster: str = "ours", state: str = "SUCC
             id="on-demand snapshots are kept for two weeks",
         ),
         pytest.param(
-            [snapshot("new", 0), snapshot("old", DAY), snapshot("asked", 0, demanded=True)],
+            [snapshot("new", 0), snapshot("old", DAY), snapshot("on demand", 0, demanded=True)],
             {"hourly": 0},
             [],
             id="a count of zero deletes nothing",
@@ -115,13 +115,13 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
 @pytest.mark.parametrize(
     ("restore_request", "cluster", "names", "with_global_state", "note"),
     [
-        pytest.param(RestoreRequest(), Cluster("new"), EVERYTHING, True, "API keys are now", id="a new cluster"),
+        pytest.param(RestoreRequest(), Cluster("new"), EVERYTHING, True, "API keys were restored", id="a new cluster"),
         pytest.param(
             RestoreRequest(),
             Cluster("new", [*AUTOMATIC, ".security-7"]),
             EVERYTHING,
             True,
-            "API keys are now",
+            "API keys were restored",
             id="with ILM history",
         ),
         pytest.param(
@@ -146,7 +146,7 @@ EVERYTHING = ["logs", "orders-1", "orders-2"]
             Cluster("new", ["x"]),
             EVERYTHING,
             True,
-            "API keys are now",
+            "API keys were restored",
             id="always",
         ),
         pytest.param(RestoreRequest(global_state="never"), Cluster("new"), EVERYTHING, False, "", id="never"),
@@ -175,7 +175,7 @@ def test_restore_plan_selects_indices_and_global_state(
     restore_request: RestoreRequest, cluster: Cluster, names: list[str], with_global_state: bool, note: str
 ) -> None:
     plan = restore.plan(restore_request, SNAPSHOT, cluster)
-    assert (plan.names, plan.whole, plan.detach) == (names, with_global_state, bool(restore_request.names))
+    assert (plan.names, plan.global_state, plan.detach) == (names, with_global_state, bool(restore_request.names))
     assert note in " ".join(plan.notes) if note else not plan.notes
 
 
@@ -184,7 +184,7 @@ def test_restore_plan_selects_indices_and_global_state(
     [
         (RestoreRequest(["orders-1"]), ["orders-1"], "orders-1 exists. Delete it first"),
         (RestoreRequest(["orders-1"], "old-"), ["old-orders-1"], "old-orders-1 exists"),
-        (RestoreRequest(["ilm-*"]), [], "has no application indices that match"),
+        (RestoreRequest(["ilm-*"]), [], "has no matching application indices"),
     ],
 )
 def test_restore_that_would_overwrite_or_match_nothing_fails(
@@ -237,11 +237,11 @@ def test_restore_selects_the_latest_matching_snapshot(
         (
             TWO_CLUSTERS,
             {},
-            r"several clusters.*Cluster lost: newest snapshot 00000002.*Cluster new \(the running one\)",
+            r"several clusters.*Cluster lost: latest snapshot 00000002.*Cluster new \(the running one\)",
         ),
         (TWO_CLUSTERS, {"patterns": ["orders"]}, "several clusters"),
-        (LOST, {"cluster": "current"}, "no snapshot is of cluster current"),
-        (LOST, {"patterns": ["order"]}, "no snapshot that fits has order; the newest, 00000002 .* has orders"),
+        (LOST, {"cluster": "current"}, "cluster current has no snapshots"),
+        (LOST, {"patterns": ["order"]}, "no matching snapshot contains order; the latest, 00000002 .* contains orders"),
         (LOST, {"target": "00000009"}, "there is no snapshot 00000009"),
         (LOST, {"target": format_time(NOW)}, "no snapshot is older than"),
         ([], {}, "no readable repository has a complete snapshot"),

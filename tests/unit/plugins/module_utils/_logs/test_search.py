@@ -26,7 +26,7 @@ def test_level_filter_includes_more_severe_levels(name):
 
 
 def test_an_unknown_level_is_refused():
-    with pytest.raises(Failed, match="level: 'loud' is none of trace, debug"):
+    with pytest.raises(Failed, match="level: 'loud' is not one of trace, debug"):
         levels_from("loud")
 
 

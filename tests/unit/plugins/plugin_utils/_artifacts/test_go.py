@@ -69,10 +69,10 @@ def test_omitting_an_absent_import_fails() -> None:
     ("script", "message"),
     [
         (None, "no `go` in PATH"),
-        ("echo go1.19.8", "is go1.19.8, too old to build artifacts, which need 1.26.8"),
+        ("echo go1.19.8", "is go1.19.8, too old to build artifacts: install the required Go 1.26.8"),
         (
             'if [ "$GOTOOLCHAIN" = local ]; then echo go1.24.4; else exit 1; fi',
-            "could not get it through the Go module",
+            "could not download it through the Go module",
         ),
         ('echo go1.26.8; if [ "$GOTOOLCHAIN" != local ]; then echo off; fi', "GOSUMDB is off"),
     ],
@@ -133,5 +133,5 @@ def test_edit_replaces_every_occurrence_literally() -> None:
 
 
 def test_edit_that_no_longer_matches_is_rejected() -> None:
-    with pytest.raises(Failed, match=r"main\.go: does not contain `d`, which `edit` names"):
+    with pytest.raises(Failed, match=r"main\.go: does not contain `d`, which is listed in `edit`"):
         go.apply_edits("a; b", {"a": "c", "d": "e"}, "main.go")

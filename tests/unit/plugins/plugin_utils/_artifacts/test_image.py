@@ -34,9 +34,9 @@ def base(directory: Path) -> Path:
 
 
 def content(directory: Path, order: int = 1, root: Path | None = None) -> image.Content:
-    programs = {name: write_binary(directory, name) for name in ["two", "one"][::order]}
+    binaries = {name: write_binary(directory, name) for name in ["two", "one"][::order]}
     links = dict([("/usr/sbin/iptables", "nft"), ("/usr/bin/sh", "/usr/local/bin/one")][::order])
-    return image.Content("registry.example/demo:v1", "arm64", ["/usr/local/bin/one"], programs, links, root)
+    return image.Content("registry.example/demo:v1", "arm64", ["/usr/local/bin/one"], binaries, links, root)
 
 
 def read(path: Path) -> dict[str, bytes]:
@@ -75,7 +75,7 @@ def test_images_and_archives_are_reproducible(tmp_path: Path) -> None:
         image_content = content(directory, order=1 if number else -1)
         image.write(directory / "image.tar", image_content)
         image.archive(
-            {name: write_binary(directory, name, mtime=number) for name in image_content.programs}, directory / "x.tar"
+            {name: write_binary(directory, name, mtime=number) for name in image_content.binaries}, directory / "x.tar"
         )
     assert (first / "image.tar").read_bytes() == (second / "image.tar").read_bytes()
     assert (first / "x.tar").read_bytes() == (second / "x.tar").read_bytes()
@@ -104,5 +104,5 @@ def test_apt_sources_use_the_machines_debian_mirrors() -> None:
         f"deb {keys} http://deb.example/debian/ trixie-updates main",
         f"deb {keys} http://deb.example/debian-security/ trixie-security main",
     ]
-    with pytest.raises(Failed, match="need a mirror of Debian"):
+    with pytest.raises(Failed, match="require a Debian mirror"):
         debian_tree.sources(uris[:1])

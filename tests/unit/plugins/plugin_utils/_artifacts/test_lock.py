@@ -20,7 +20,7 @@ ENTRY: dict[str, Any] = {
     "install": ["demo"],
     "release": {"url": "https://example.org/v{version}/demo-{architecture}", "checksum": "https://example.org/sums"},
     "build": {
-        "programs": {"demo": "example.org/demo/cmd/demo"},
+        "binaries": {"demo": "example.org/demo/cmd/demo"},
         "modules": {"example.org/demo": "v{version}"},
         "stamps": {"example.org/demo.version": "{major}.{minor}"},
     },
@@ -54,6 +54,11 @@ def test_collection_lock_file_is_valid() -> None:
     assert all(artifact.build for artifact in lock.artifacts.values())
 
 
+def test_deprecated_programs_key_is_read_as_binaries(tmp_path: Path) -> None:
+    deprecated = changed(changed(ENTRY, "build.binaries", None), "build.programs", ENTRY["build"]["binaries"])
+    assert load(tmp_path, changed(deprecated, "images.demo.programs", ["demo"])) == load(tmp_path, ENTRY)
+
+
 def test_placeholders_are_filled_in(tmp_path: Path) -> None:
     demo = load(tmp_path, ENTRY)
     assert demo.expand("{version} {major} {minor} {architecture}", "arm64") == "1.2.3 1 2 arm64"
@@ -66,19 +71,20 @@ def test_placeholders_are_filled_in(tmp_path: Path) -> None:
     [
         ("version", "v1.2.3", "artifacts.demo.version (\"v1.2.3\"): not valid here; a version"),
         ("install", ["dmo"], "artifacts.demo.install (\"dmo\"): is not built; did you mean 'demo'?"),
-        ("images.demo.programs", ["other"], "artifacts.demo.images.demo.programs (\"other\"): is not built"),
+        ("images.demo.binaries", ["other"], "artifacts.demo.images.demo.binaries (\"other\"): is not built"),
         ("images.demo.reference", "demo", "registry, path and tag"),
         ("release.url", "http://example.org/x", "artifacts.demo.release.url"),
-        ("release.url", "https://example.org/{arch}", "{arch} stands for nothing; possible: architecture"),
-        ("release.url", "https://example.org/{", "stands for nothing"),
-        ("release.checksum", None, "artifacts.demo.release.checksum: missing; give the https URL"),
-        ("release.sha256", {"demo-amd64": "abc"}, "64 lower-case hexadecimal digits"),
-        ("build.modules", {"example.org/other": "v1.0.0"}, "artifacts.demo.build.programs.demo (\"example.org/demo"),
-        ("build.modules", {"example.org/demo": "latest"}, "a version with its v"),
-        ("build.programs", {"demo": "./programs/none"}, "no such directory"),
+        ("release.url", "https://example.org/{arch}",
+         "{arch} is not a valid placeholder; valid placeholders: architecture"),
+        ("release.url", "https://example.org/{", "is not a valid placeholder"),
+        ("release.checksum", None, "artifacts.demo.release.checksum: missing; specify the https URL"),
+        ("release.sha256", {"demo-amd64": "abc"}, "64 lowercase hexadecimal digits"),
+        ("build.modules", {"example.org/other": "v1.0.0"}, "artifacts.demo.build.binaries.demo (\"example.org/demo"),
+        ("build.modules", {"example.org/demo": "latest"}, "a version with a leading v"),
+        ("build.binaries", {"demo": "./programs/none"}, "no such directory"),
         ("build.cgo", True, "artifacts.demo.build.cgo (true): unknown key"),
         ("build.sha256", {"x86_64": "0" * 64}, "amd64 or arm64"),
-        ("install", None, "artifacts.demo.install: missing; name the programs"),
+        ("install", None, "artifacts.demo.install: missing; list the release's binaries"),
     ],
 )  # fmt: skip
 def test_invalid_entry_is_reported_with_file_key_and_reason(
@@ -91,7 +97,7 @@ def test_invalid_entry_is_reported_with_file_key_and_reason(
 
 
 def test_entry_without_build_or_release_is_rejected(tmp_path: Path) -> None:
-    with pytest.raises(InvalidError, match=r"artifacts\.demo: comes from nowhere; give build or release"):
+    with pytest.raises(InvalidError, match=r"artifacts\.demo: has no source; set build, release or both"):
         load(tmp_path, {"version": "1.2.3", "install": ["demo"]})
 
 
@@ -131,7 +137,7 @@ def test_cache_key_tracks_in_tree_sources_but_not_their_tests(
     monkeypatch.setattr(artifact_lock, "COLLECTION", tmp_path)
     changed_file = tmp_path / "programs/demo" / file
     changed_file.parent.mkdir(parents=True)
-    demo = load(tmp_path, {"version": "1.2.3", "install": ["demo"], "build": {"programs": {"demo": "./programs/demo"}}})
+    demo = load(tmp_path, {"version": "1.2.3", "install": ["demo"], "build": {"binaries": {"demo": "./programs/demo"}}})
     changed_file.write_text("before", encoding="utf-8")
     before = demo.key("install", "amd64", "build")
     changed_file.write_text("after", encoding="utf-8")
@@ -145,5 +151,5 @@ def test_cache_keys_differ_by_architecture_and_source(tmp_path: Path) -> None:
 
 
 def test_unknown_artifact_name_is_rejected_with_a_suggestion() -> None:
-    with pytest.raises(InvalidError, match=r"artifacts\.etcdd: there is no such artifact; did you mean 'etcd'"):
+    with pytest.raises(InvalidError, match=r"artifacts\.etcdd: unknown artifact; did you mean 'etcd'"):
         artifact_lock.load().select(["etcdd"])

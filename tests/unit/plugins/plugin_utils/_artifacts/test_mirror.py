@@ -43,9 +43,9 @@ def elf(machine: int, order: str = "<") -> bytes:
     [
         (elf(AMD64), "amd64"),
         (elf(ARM64), "arm64"),
-        (elf(22, ">"), "an unknown machine (ELF machine 22)"),
-        (b"#!/bin/sh\n" + bytes(20), "no Linux machine (no ELF program)"),
-        (b"", "no Linux machine (no ELF program)"),
+        (elf(22, ">"), "an unknown architecture (ELF machine 22)"),
+        (b"#!/bin/sh\n" + bytes(20), "a non-Linux platform (not an ELF binary)"),
+        (b"", "a non-Linux platform (not an ELF binary)"),
     ],
 )
 def test_architecture_is_read_from_the_elf_header(header: bytes, description: str) -> None:
@@ -110,7 +110,7 @@ def test_concurrent_runs_build_an_artifact_once(tmp_path: Path, go: FakeGo) -> N
     mirror(tmp_path, record_message).fill([PAUSE])
     second.join(60)
     assert go.builds == 1
-    assert [text for text in log if text.endswith(": there")] == ["pause 3.10.2: there"]
+    assert [text for text in log if text.endswith(": already in the mirror")] == ["pause 3.10.2: already in the mirror"]
 
 
 def test_interrupted_build_is_ignored_and_cleaned_up(tmp_path: Path, go: FakeGo) -> None:
@@ -132,13 +132,13 @@ def test_interrupted_build_is_ignored_and_cleaned_up(tmp_path: Path, go: FakeGo)
 
 def test_binary_for_another_architecture_is_rejected(tmp_path: Path, go: FakeGo) -> None:
     go.machine = ARM64
-    with pytest.raises(Failed, match=r"pause: .*/pause is for arm64, expected amd64"):
+    with pytest.raises(Failed, match=r"pause: .*/pause is built for arm64, expected amd64"):
         mirror(tmp_path).fill([PAUSE])
     assert mirror(tmp_path).missing([PAUSE]) == ["pause"]
 
 
 def test_build_that_differs_from_the_pinned_checksum_is_rejected(tmp_path: Path, go: FakeGo) -> None:
-    with pytest.raises(Failed, match=f"has the sum [0-9a-f]{{64}}, the lock file says {'0' * 64}"):
+    with pytest.raises(Failed, match=f"have checksum [0-9a-f]{{64}}, but the lock file expects {'0' * 64}"):
         mirror(tmp_path).fill([pinned({"amd64": "0" * 64})])
 
 
@@ -151,7 +151,7 @@ def test_listing_shows_the_source_of_every_artifact(tmp_path: Path, go: FakeGo) 
         "version": "3.6.8",
         "url": "go module go.etcd.io/etcd/server/v3@v3.6.8",
     }.items() <= next(row for row in rows if row["artifact"] == "etcd").items()
-    assert "this collection, and what ./programs/pause/go.mod names" in [row["url"] for row in rows]
+    assert "this collection and the dependencies in ./programs/pause/go.mod" in [row["url"] for row in rows]
     released = artifacts_mirror.Mirror(tmp_path, "amd64", "release").list_downloads([lock.artifacts["containerd"]])
     assert [row["sum"] for row in released] == [f"{row['url']}.sha256sum" for row in released]
 
@@ -189,7 +189,7 @@ def test_hosts_are_offered_the_archives_in_the_mirror(tmp_path: Path, go: FakeGo
 
 
 def test_image_only_artifact_cannot_be_installed_on_hosts(tmp_path: Path) -> None:
-    with pytest.raises(InvalidError, match=r'names \("pause"\): hosts install nothing of it'):
+    with pytest.raises(InvalidError, match=r'names \("pause"\): has no binaries to install on hosts'):
         artifacts_mirror.offers(tmp_path, [PAUSE], "")
 
 
@@ -207,5 +207,5 @@ def test_hosts_are_offered_the_images_in_the_mirror(tmp_path: Path, go: FakeGo) 
     assert files == {offer["sha256"]: artifact_dir / "pause.image.tar"}
     assert offer["url"] == f"http://mirror.example/x/{artifact_dir.name}/pause.image.tar"
     assert offer["id"].startswith("sha256:")
-    with pytest.raises(InvalidError, match=r"images \(\"paus\"\): there is no such image; did you mean 'pause'"):
+    with pytest.raises(InvalidError, match=r"images \(\"paus\"\): unknown image; did you mean 'pause'"):
         artifact_lock.load().images(["paus"])

@@ -30,7 +30,7 @@ OTHER = "b" * 64
         (f"{SUM} *demo.tgz\n", SUM),
         (f"{SUM}  release/demo.tgz\n", SUM),
         (f"{OTHER}  other.tgz\n", "no SHA-256 for demo.tgz"),
-        (f"{SUM}  demo.tgz\n{OTHER}  demo.tgz\n", "several sums for demo.tgz"),
+        (f"{SUM}  demo.tgz\n{OTHER}  demo.tgz\n", "multiple checksums for demo.tgz"),
         ("<html>not found</html>", "no SHA-256 for demo.tgz"),
         ("", "no SHA-256 for demo.tgz"),
     ],
@@ -47,7 +47,7 @@ def test_archive_is_one_download_and_bare_binaries_are_one_each() -> None:
     lock = artifact_lock.load()
     (etcd,) = artifact_release.downloads(lock.artifacts["etcd"], "arm64")
     assert etcd.url.endswith("/v3.6.8/etcd-v3.6.8-linux-arm64.tar.gz")
-    assert etcd.programs["etcdutl"] == "etcd-v3.6.8-linux-arm64/etcdutl"
+    assert etcd.binaries["etcdutl"] == "etcd-v3.6.8-linux-arm64/etcdutl"
     kubernetes = artifact_release.downloads(lock.artifacts["kubernetes"], "amd64")
     assert [download.url.rpartition("/")[2] for download in kubernetes] == ["kubeadm", "kubelet", "kubectl"]
 
@@ -102,8 +102,8 @@ def test_binary_is_extracted_from_a_zip_archive(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("checksums", "pinned", "message"),
     [
-        (f"{SUM}  demo.tgz", {}, f"sums says {SUM}"),
-        ("{sum}  demo.tgz", {"demo.tgz": SUM}, f"the lock file says {SUM}"),
+        (f"{SUM}  demo.tgz", {}, f"sums expects {SUM}"),
+        ("{sum}  demo.tgz", {"demo.tgz": SUM}, f"the lock file expects {SUM}"),
         ("{sum}  other.tgz", {}, "no SHA-256 for demo.tgz"),
     ],
 )
@@ -118,5 +118,5 @@ def test_binary_with_wrong_or_missing_checksum_is_rejected(
 def test_failed_download_suggests_building_from_source(tmp_path: Path) -> None:
     demo = artifact(tmp_path, "{sum}")
     (tmp_path / "demo.tgz").unlink()
-    with pytest.raises(Failed, match=r"demo\.tgz: .*build it \(holdfast mirror --from build\)"):
+    with pytest.raises(Failed, match=r"demo\.tgz: .*build the artifact instead \(holdfast mirror --from build\)"):
         fetch(tmp_path, demo)
