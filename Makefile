@@ -1,17 +1,17 @@
-# Everything that a person or a pipeline does with this checkout. `make` alone lists it.
+# Tasks for this checkout. `make` alone lists them.
 
-# Which inventory (a directory here, or the path of another one), and the name of its lab on this machine: several can be up side by side.
+# The inventory (a directory under inventories/, or an absolute path) and the name of its lab. Several labs can run side by side.
 SITE ?= lab
 LAB ?= holdfast
-# The lab's host to drill on.
+# The lab host for restore drills.
 SPARE ?= spare-b1
 # For zone-cut: in, out or both.
 WAY ?= both
 
-# As typed, dollars, spaces and all.
+# Pass these values verbatim, including dollar signs and spaces.
 $(foreach name,CMD FILE WHY TEXT SERVICE HOST ZONE LEVEL SINCE REQUEST FOR NAME GROUP TO SECRET LOST CONFIRM_DATA_LOSS GIVE_UP ADOPT,$(eval override $(name) := $$(value $(name))))
 export CMD
-# Or a test that runs make would pass on the options of pytest or Molecule.
+# Otherwise a test that runs make would inherit the options of pytest or Molecule.
 unexport ARGS
 
 SHELL := /bin/bash
@@ -21,7 +21,7 @@ export HOLDFAST_LAB := $(LAB)
 export PATH := $(CURDIR)/.venv/bin:$(PATH)
 export ANSIBLE_CONFIG := $(CURDIR)/ansible.cfg
 
-# $(call quoted,TEXT) is one word of the shell. $(call option,NAME,TEXT) is --NAME=TEXT, and $(call word_of,TEXT) an argument, unless TEXT is empty.
+# $(call quoted,TEXT) is one shell word. $(call option,NAME,TEXT) is --NAME=TEXT, and $(call word_of,TEXT) an argument, unless TEXT is empty.
 quoted = '$(subst ','\'',$(1))'
 option = $(if $(2),--$(1)=$(call quoted,$(2)))
 word_of = $(if $(1),$(call quoted,$(1)))
@@ -31,7 +31,7 @@ home := $(or $(HOLDFAST_LAB_HOME),.lab)/$(LAB)
 # With --raw the output and the exit code are Ansible's own: docs/cli.md
 raw := .venv/bin/holdfast --raw --yes
 mirror = ANSIBLE_LOCALHOST_WARNING=false $(raw) -i /dev/null mirror $(call word_of,$(NAMES)) $(call option,from,$(FROM))
-# What may be lost for good, by name: docs/operations/data-loss.md; and whose data a site takes over: docs/operations/adopt.md
+# CONFIRM_DATA_LOSS (deprecated: GIVE_UP): docs/operations/data-loss.md. ADOPT: docs/operations/adopt.md
 on_site = -i $(if $(filter /%,$(SITE)),,inventories/)$(SITE) $(call option,confirm-data-loss,$(or $(CONFIRM_DATA_LOSS),$(GIVE_UP))) $(call option,adopt,$(ADOPT))
 holdfast = $(raw) $(on_site)
 # Reports keep the command's own output.
@@ -40,20 +40,20 @@ service = $(call word_of,$(SERVICE))
 where = $(call option,zone,$(ZONE)) $(call option,host,$(HOST))
 
 .PHONY: help
-help: ## list what can be made
+help: ## list the targets
 	@awk -F ':.*## ' '/^## /{printf "\n%s\n", substr($$0, 4)} /^[a-z -]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-## A site on this machine (SITE=lab, an inventory; LAB=holdfast, its name here)
+## A site on this machine (SITE=lab selects the inventory, LAB=holdfast names the lab)
 
 .PHONY: site lab lab-status ssh lab-down
-site: lab ## the lab, and its whole site on it
+site: lab ## start the lab and deploy its site
 	@$(holdfast) deploy -- $(ARGS)
 	@$(lab) tour
 
-lab: venv ## only the lab: hosts that one can log in to; LIVED=1 gives them a past, such as other people's servers
+lab: venv ## start the lab's hosts only; LIVED=1 adds existing software, such as unmanaged servers
 	@$(lab) up --site $(SITE) $(if $(LIVED),--lived)
 
-lab-status: venv ## its hosts, zones and cuts
+lab-status: venv ## show the lab's hosts, zones and network partitions
 	@$(lab) status
 
 ssh: venv ## log in to HOST=data-a1, or run CMD='...' there
@@ -62,34 +62,34 @@ ssh: venv ## log in to HOST=data-a1, or run CMD='...' there
 lab-down: venv ## remove the lab
 	@$(lab) down
 
-## What it does
+## Operations
 
 .PHONY: status assess run check verify evidence
 status: venv ## health of every service, or of SERVICE=redis, on one screen; read-only
 	@$(report) status $(service) -- $(ARGS)
 
-assess: venv ## what would a first run replace, close or found on these hosts, and what is in its way? read-only
+assess: venv ## report what a first deployment would replace, block or bootstrap, and any conflicts; read-only
 	@$(holdfast) assess -- $(ARGS)
 
-run: venv ## bring SERVICE=redis of HOST=data-a1 up to date, and nothing else
+run: venv ## deploy only SERVICE=redis on HOST=data-a1
 	@$(holdfast) deploy -- --tags $(call quoted,$(SERVICE)) --limit $(call quoted,$(HOST)) $(ARGS)
 
-check: venv ## check mode of the site with the difference: what a run would change
+check: venv ## show what a deployment would change, with diffs; read-only
 	@$(holdfast) check -- $(ARGS)
 
-verify: venv ## does every service work? read-only
+verify: venv ## check that every service works; read-only
 	@$(holdfast) verify -- $(ARGS)
 
 .PHONY: logs
-logs: venv ## lines of all hosts, SINCE=1h, LEVEL=error, SERVICE=postgresql, HOST=data-a1, REQUEST=its id, TEXT='no space'; read-only
+logs: venv ## search the logs: SINCE=1h, LEVEL=error, SERVICE=postgresql, HOST=data-a1, REQUEST=id, TEXT='no space'; read-only
 	@$(holdfast) logs $(service) $(where) $(call option,level,$(LEVEL)) $(call option,since,$(SINCE)) $(call option,last,$(LAST)) $(call option,request,$(REQUEST)) $(call option,text,$(TEXT)) -- $(ARGS)
 
 .PHONY: dashboards
-dashboards: venv ## the figures of the last hours, HOURS=24, as charts on one page, dashboards.html; read-only
+dashboards: venv ## write charts of the last HOURS=24 to dashboards.html; read-only
 	@$(holdfast) dashboards $(call option,hours,$(HOURS)) -- $(ARGS)
 
 .PHONY: backup
-backup: venv ## a copy of SERVICE=postgresql now, in every store; without SERVICE of all
+backup: venv ## back up SERVICE=postgresql, or all services, to every backup store
 	@$(holdfast) backup create $(service) -- $(ARGS)
 
 .PHONY: backup-list connect
@@ -110,81 +110,81 @@ switchover: venv ## move the leader of SERVICE=postgresql to a replica, or TO=da
 	@$(holdfast) switchover $(service) $(call option,to,$(TO)) -- $(ARGS)
 
 .PHONY: upgrade remove
-upgrade: venv ## newest packages of SERVICE=postgresql, one member at a time, under guard
+upgrade: venv ## rolling upgrade of SERVICE=postgresql to the newest packages
 	@test -n $(call quoted,$(SERVICE)) || { echo "error: SERVICE=? name the service, such as postgresql" >&2; exit 1; }
 	@$(holdfast) upgrade $(service) -- $(ARGS)
 
-remove: venv ## take HOST=data-b1 out of its clusters, dead or alive; its data are kept
+remove: venv ## remove HOST=data-b1, dead or alive, from its clusters; its data is kept
 	@test -n $(call quoted,$(HOST)) || { echo "error: HOST=? name the host that leaves" >&2; exit 1; }
 	@$(holdfast) remove $(call quoted,$(HOST)) $(call option,service,$(SERVICE)) -- $(ARGS)
 
 .PHONY: drain undrain
-drain undrain: venv ## empty the nodes of ZONE=b, or HOST=application-b1, before work on them, and silence them FOR=2h; undrain lets them have pods again
+drain undrain: venv ## drain the nodes of ZONE=b or HOST=application-b1 and silence their alerts FOR=2h; undrain uncordons them
 	@$(holdfast) $@ $(where) $(if $(filter drain,$@),$(call option,for,$(FOR))) -- $(ARGS)
 
 .PHONY: silence unsilence
-silence unsilence: venv ## tell nobody of HOST=data-a1, ZONE=b or SERVICE=redis, FOR=2h, WHY='new disks'; unsilence ends it
+silence unsilence: venv ## silence alerts for HOST=data-a1, ZONE=b or SERVICE=redis, FOR=2h, WHY='new disks'; unsilence expires the silence
 	@$(holdfast) $@ $(where) $(call option,service,$(SERVICE)) $(if $(filter silence,$@),$(call option,for,$(FOR)) $(call option,why,$(WHY))) -- $(ARGS)
 
 .PHONY: kubeconfig
-kubeconfig: venv ## a way into the cluster for NAME=anna, in GROUP=developers, FOR=12h, as a file of this directory
+kubeconfig: venv ## write a kubeconfig for NAME=anna in GROUP=developers, valid FOR=12h
 	@$(holdfast) kubeconfig $(call quoted,$(NAME)) $(call option,group,$(GROUP)) $(call option,for,$(FOR)) -- $(ARGS)
 
-evidence: venv ## the last operations, LAST=20, and whether their record can be trusted; read-only
+evidence: venv ## verify the audit log and show its LAST=20 operations; read-only
 	@$(holdfast) evidence $(call option,last,$(LAST)) -- $(ARGS)
 
-## Artifacts: what the distribution does not package
+## Artifacts: software that the distribution does not package
 
-# A checkout reaches package proxies at least; FROM=release takes the vendors' releases.
+# The default builds from source, which needs only package registries; FROM=release downloads the vendors' releases.
 .PHONY: mirror mirror-list
 mirror mirror-list: FROM ?= build
-mirror: venv ## build or fetch (FROM=release) what is missing, once per machine; NAMES=etcd,pause for some
+mirror: venv ## build or download (FROM=release) missing artifacts, once per machine; NAMES=etcd,pause selects some
 	@$(mirror) -- $(ARGS)
 
-mirror-list: venv ## all that a site downloads: where from, version, checksum
+mirror-list: venv ## list each artifact's source, version and checksum
 	@$(mirror) --list -- $(ARGS)
 
 ## Secrets
 
 .PHONY: secrets secrets-import secrets-move rotate rotate-status rotate-abort
-secrets rotate-status: venv ## names, age, next rotation, and what is under way; never a value
+secrets rotate-status: venv ## list secrets with their age, next rotation and rotations in progress; shows no values
 	@$(holdfast) secrets -- $(ARGS)
 
-secrets-import: venv ## take values that are in use already from FILE=old.yml; what is there is replaced only when told so
+secrets-import: venv ## import existing values from FILE=old.yml; stored values are replaced only on request
 	@$(holdfast) secrets import $(call quoted,$(FILE)) -- $(ARGS)
 
-secrets-move: venv ## copy all secrets TO=kv or TO=files, and read them back; runs use what secrets_backend says
+secrets-move: venv ## copy all secrets TO=kv or TO=files and verify them; secrets_backend selects the backend in use
 	@$(holdfast) secrets move $(call quoted,$(TO)) -- $(ARGS)
 
-rotate: venv ## a new value for SECRET=postgresql/app_rw, DUE=1 for all that are due, or all that LOST=data-b1 knows, without an outage; goes on where it stopped
+rotate: venv ## rotate SECRET=postgresql/app_rw, all that are DUE=1, or all that LOST=data-b1 holds, without downtime; resumes if interrupted
 	@$(holdfast) rotate $(call word_of,$(SECRET)) $(call option,lost,$(LOST)) $(if $(DUE),--due) -- $(ARGS)
 
-rotate-abort: venv ## back to the old value of SECRET=postgresql/app_rw
+rotate-abort: venv ## roll back the rotation of SECRET=postgresql/app_rw
 	@$(holdfast) rotate $(call word_of,$(SECRET)) --abort -- $(ARGS)
 
-## When things went wrong
+## Recovery
 
 .PHONY: restore
-restore: venv ## put back the state of a time, SERVICE=postgresql TO='2026-11-21 14:03:00+00:00'; without TO the newest
+restore: venv ## restore SERVICE=postgresql TO='2026-11-21 14:03:00+00:00', or to the latest state
 	@$(holdfast) restore $(service) $(call option,to,$(TO)) -- $(ARGS)
 
-# In a lab the spare is a new machine first; elsewhere the hosts of the pool `spare` are as they are.
+# In a lab, the spare host is recreated first. Elsewhere, the hosts of the pool `spare` are used as they are.
 .PHONY: drill
-drill: venv ## restore the newest backup of SERVICE=postgresql (onto the spare) or kubernetes, prove it, and remove it
+drill: venv ## test-restore the latest backup of SERVICE=postgresql (on the spare host) or kubernetes, verify it and clean up
 	@begin=$$(date +%s); if [ -f '$(home)/lab.json' ] && [ '$(SITE)' = lab ]; then \
 		$(lab) renew '$(SPARE)' && $(holdfast) deploy -- --tags base --limit '$(SPARE)' || exit 1; fi; \
 	$(holdfast) drill $(service) -- -e $(call quoted,$(SERVICE))_drill_begun=$$begin $(ARGS)
 
-## Zones that fail (ZONE=b)
+## Zone failures (ZONE=b)
 
 .PHONY: zone-cut zone-kill zone-heal
-zone-cut: venv ## cut a zone off from the others; WAY=in or out for one direction
+zone-cut: venv ## partition a zone from the others; WAY=in or out for one direction
 	@$(lab) zone-cut $(call quoted,$(ZONE)) --way '$(WAY)'
 
-zone-kill: venv ## kill all its hosts at once; they stay down
+zone-kill: venv ## kill all hosts of a zone; they stay down
 	@$(lab) zone-kill $(call quoted,$(ZONE))
 
-zone-heal: venv ## connect it again, start its hosts
+zone-heal: venv ## reconnect a zone and start its hosts
 	@$(lab) zone-heal $(call quoted,$(ZONE))
 
 ## Tests
@@ -203,14 +203,14 @@ else ifdef CHANGED
 test: venv
 	@$(tiers) changed --since '$(CHANGED)' $(scenario_lab)
 else
-test: venv ## all linters and unit tests, and the default lab end to end; SCENARIO=x for one scenario, CHANGED=HEAD~5 for what a change concerns
+test: venv ## all linters and unit tests, and the default lab end to end; SCENARIO=x for one scenario, CHANGED=HEAD~5 for the affected tests
 	@$(tiers) $(if $(HOLDFAST_TEST_FULL),everything,default) $(scenario_lab)
 endif
 
 test-ci: venv ## `make test`, then the site `full`: deploy, 0 changed, verify
 	@$(tiers) ci $(scenario_lab)
 
-test-changed: venv ## list the scenarios and integration tests that the change since REV=HEAD~5 concerns, with durations; runs nothing
+test-changed: venv ## list the scenarios and integration tests affected since REV=HEAD~5, with durations; runs nothing
 	@.venv/bin/python -m tests.changed '$(or $(REV),HEAD)'
 
 test-full: export HOLDFAST_TEST_FULL := 1
@@ -219,25 +219,25 @@ test-full: test ## everything, with the tests marked `full`: drills, upgrades, r
 lint: venv ## ansible-lint, yamllint, actionlint, ruff, mypy
 	@$(tiers) lint
 
-unit: venv ## unit tests, on the newest and the oldest Python here, each with its ansible-core (test-full: all), or ON=newest, ON=older; ARGS for pytest
+unit: venv ## unit tests on the newest and oldest Python here, each with its ansible-core (test-full: all), or ON=newest, ON=older; ARGS for pytest
 	@$(tiers) unit --on '$(ON)' -- $(ARGS)
 
 sanity: venv ## ansible-test sanity on an export of the checkout, without containers; ARGS names single tests
 	@$(tiers) sanity -- $(ARGS)
 
-integration: lab ## tests that need a lab: its hosts, networks and zones, for real; ARGS for pytest
+integration: lab ## tests that need the hosts and networks of a lab; ARGS for pytest
 	@$(tiers) integration --lab '$(LAB)' -- $(ARGS)
 
 molecule: venv ## Molecule scenarios, each on fresh hosts; SCENARIO=x for one, LAB=molecule, ARGS for `molecule test`
 	@$(tiers) molecule --scenario '$(SCENARIO)' $(scenario_lab) -- $(ARGS)
 
-chaos: lab ## faults under load, judged by a ledger, on the site of LAB; SERVICE=postgresql, FAULT=zone-kill for one, SEED=7
+chaos: lab ## inject faults under load and check for lost writes; SERVICE=postgresql, FAULT=zone-kill for one, SEED=7
 	@.venv/bin/python -m tests.chaos --service $(call quoted,$(SERVICE)) $(if $(FAULT),--fault '$(FAULT)') $(if $(SEED),--seed '$(SEED)')
 
-alerts-test: site ## SITE=monitoring: the fault of each critical alert, made on its hosts, until a pager hears of it; FOR=30s for shorter rules
+alerts-test: site ## SITE=monitoring: inject the fault behind each critical alert and wait for the notification; FOR=30s shortens the rules
 	@.venv/bin/python -m tests.alerts $(if $(FOR),--for '$(FOR)') $(ARGS)
 
-bench: site ## what a site costs when nothing changes, and the same work done with stock modules
+bench: site ## measure a deployment that changes nothing, and the same work with stock modules
 	@python -m tests.bench.run --site $(SITE) $(ARGS)
 
 ## The checkout
@@ -247,15 +247,15 @@ docs: venv ## build the documentation site into .cache/docs/html; a warning fail
 	@sphinx-build --quiet --fail-on-warning --conf-dir docs/sphinx --doctree-dir .cache/docs/doctrees $(ARGS) docs .cache/docs/html
 	@echo "Open .cache/docs/html/index.html"
 
-new-service: venv ## a role and its scenario that work as they are, NAME=shop, to make a service of
+new-service: venv ## generate a working role and scenario for a new service, NAME=shop
 	@.venv/bin/python -m tests.new_service $(call quoted,$(NAME))
 
-specs: venv ## meta/argument_specs.yml of ROLE=shop, or of all, from the variables and comments of defaults/main.yml
+specs: venv ## generate meta/argument_specs.yml of ROLE=shop, or of all roles, from defaults/main.yml
 	@.venv/bin/python -m tests.specs $(ROLE) && .venv/bin/python -m tests.generate_registries
 
-venv: ## the virtual environment that all of this runs in
+venv: ## create the virtual environment that all targets use
 	@tests/venv.sh make .venv dev
 
-clean: ## remove the lab, and all that was downloaded or built for it
+clean: ## remove the lab and everything downloaded or built for it
 	@if [ -x .venv/bin/python ]; then $(lab) clean; fi
 	rm -rf .venv .cache .ansible
