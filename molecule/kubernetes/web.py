@@ -76,13 +76,13 @@ FETCH_SCRIPT = """
 import json, socket, struct, sys, urllib.request
 server, urls = json.load(sys.stdin)
 def resolve(host):
-    labels = b"".join(bytes([len(one)]) + one.encode() for one in host.split("."))
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asking:
-        asking.settimeout(5)
+    labels = b"".join(bytes([len(label)]) + label.encode() for label in host.split("."))
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sock:
+        sock.settimeout(5)
         question = struct.pack(">6H", 7, 256, 1, 0, 0, 0) + labels + bytes(1) + struct.pack(">2H", 1, 1)
-        asking.sendto(question, (server, 53))
-        return socket.inet_ntoa(asking.recv(4096)[-4:])
-def ask(url):
+        sock.sendto(question, (server, 53))
+        return socket.inet_ntoa(sock.recv(4096)[-4:])
+def fetch(url):
     host, _, rest = url.partition("://")[2].partition("/")
     name, _, port = host.partition(":")
     if name.endswith(".local"):
@@ -91,7 +91,7 @@ def ask(url):
         return urllib.request.urlopen("http://%s:%s/%s" % (name, port or 80, rest), timeout=5).read().decode()
     except OSError as error:
         return "%s: %s" % (url, error)
-print(json.dumps([ask(url) for url in urls]))
+print(json.dumps([fetch(url) for url in urls]))
 """
 
 

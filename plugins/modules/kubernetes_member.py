@@ -182,7 +182,7 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
     params, check = module.params, module.check_mode
     host = kubernetes_kubeadm.read_host_state()
     if params["state"] == "absent":
-        has_state = host.joined or bool(host.begun)
+        has_state = host.joined or bool(host.unfinished)
         return {
             "standing": kubernetes_kubeadm.MEMBER,
             "steps": [],

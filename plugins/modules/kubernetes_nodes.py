@@ -132,7 +132,7 @@ def main() -> None:
         "nodes": sorted(changed),
         "absent": sorted(absent),
         "approved": approval.approved,
-        "undecided": approval.left,
+        "undecided": approval.pending,
         "diff": [applyset.ansible_diff(name, *sides) for name, sides in changed.items()],
     }
     if problems:
@@ -153,10 +153,10 @@ def _approve_certificates(module: AnsibleModule, client: Client) -> serving.Appr
     approval = serving.approve_and_wait(
         serving.client_requester(client), probe, params["identities"], params["wait"], check=module.check_mode
     )
-    for request, reason in approval.left.items():
+    for request, reason in approval.pending.items():
         module.warn(f"CSR {request} for a serving certificate stays pending: {reason}")
     if not module.check_mode:
-        for name, reason in approval.look.lacking.items():
+        for name, reason in approval.probes.untrusted.items():
             module.warn(f"{name} has no valid serving certificate after {params['wait']} s: {reason}")
     return approval
 

@@ -17,8 +17,8 @@ description:
   - A set is an ApplySet (KEP-3659). Members that are no longer declared are deleted. Unmanaged objects are preserved,
     even if they were copied with the set's label. An object that belongs to another set is refused.
   - A namespace that is no longer declared but contains unmanaged objects is left unchanged, with all its contents,
-    until it is listed in O(confirm_data_loss). The same applies to a CustomResourceDefinition (CRD) with unmanaged objects, and
-    to a claimed volume. The task continues with a warning.
+    until it is listed in O(confirm_data_loss). The same applies to a CustomResourceDefinition (CRD) with unmanaged
+    objects, and to a claimed volume. The task continues with a warning.
   - Namespaces and CRDs are applied first, and admission webhooks last. Deployments wait up to a minute for nodes to
     become ready, because pods stay on the node where they are first scheduled.
 extends_documentation_fragment:

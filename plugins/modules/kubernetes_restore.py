@@ -121,7 +121,7 @@ class Restore:
         params = module.params
         self.given, self.dry = params, module.check_mode
         host = kubernetes_kubeadm.read_host_state()
-        self.lost = bool(params["config"]) and (not host.joined or bool(host.begun))
+        self.lost = bool(params["config"]) and (not host.joined or bool(host.unfinished))
         data = kubernetes_kubeadm.etcd_data_dir() or (
             self.lost and kubernetes_kubeadm.configured_data_dir(params["config"])
         )

@@ -13,7 +13,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: kubernetes_node, host: app-a1}
             exp_annotations:
-              summary: "The node app-a1 has not been ready for 5 minutes: its pods are moved to others"
+              summary: "Node app-a1 has not been ready for 5 minutes: its pods are being evicted"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nodenotready
 
   - interval: 1m
@@ -27,7 +27,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: kubernetes_node, host: app-a1, namespace: shop, pod: web-1, container: web}
             exp_annotations:
-              summary: web in the pod web-1 of shop ends again and again
+              summary: Container web of pod web-1 in namespace shop is in a crash loop
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#podcrashlooping
 
   # The readiness metric disappears while the kubelet runs.

@@ -91,7 +91,7 @@ def test_invalid_api_server_flags_are_reported_before_any_restart(cluster: Clust
     # This flag conflicts with the role's authentication configuration file.
     refused = lab.play(SITE, *TAGS, "-e", json.dumps({"kubernetes_api_arguments": {"oidc-issuer-url": "https://sso"}}))
     assert refused.returncode != 0
-    assert "kube-apiserver refuses its flags" in refused.stdout
+    assert "kube-apiserver rejects its flags" in refused.stdout
     assert api_server_pids(lab) == before
     assert_succeeded(lab.play(SITE, *TAGS))  # reverts the reference file kubeadm.yaml to the inventory's values
     assert api_server_pids(lab) == before
@@ -104,8 +104,8 @@ def test_a_failing_api_server_is_rolled_back_and_the_others_are_untouched(cluste
     # The API server reads this file only after it has validated its flags.
     refused = lab.play(SITE, *TAGS, "-e", json.dumps({"kubernetes_api_arguments": {"audit-policy-file": "/nowhere"}}))
     assert refused.returncode != 0
-    assert "The manifests of before are back, and serve" in refused.stdout
-    assert refused.stdout.count("had its turn before in this run, and failed") >= 1
+    assert "Rolled back to the previous manifests, now ready" in refused.stdout
+    assert refused.stdout.count("failed earlier in this run: see the error for that host") >= 1
     after = api_server_pids(lab)
     assert len([host for host in CONTROL if after[host] != before[host]]) == 1
     assert_succeeded(lab.play(SITE, *TAGS))
@@ -129,8 +129,8 @@ def test_etcd_maintenance_runs_on_the_leader_only(cluster: Cluster) -> None:
     """The script is tested with the standalone etcd; this checks that it can reach the cluster's etcd."""
     journal = "journalctl -q -o cat -u holdfast-maintain-kubernetes -n 6"
     outputs = [cluster.lab.run(host, f"systemctl start holdfast-maintain-kubernetes; {journal}") for host in CONTROL]
-    assert sum("the leader does it" in output for output in outputs) == len(CONTROL) - 1
-    assert not any("is not maintained" in output for output in outputs)
+    assert sum("skipped: the leader runs the maintenance" in output for output in outputs) == len(CONTROL) - 1
+    assert not any("etcd maintenance failed" in output for output in outputs)
 
 
 @pytest.mark.full
@@ -286,7 +286,7 @@ def test_the_survivor_recovers_from_quorum_loss_and_other_nodes_join(cluster: Cl
     restore = ("restore", "SERVICE=kubernetes", f"TO={CONTROL[0]}")
     refused = lab.make(*restore)
     assert refused.returncode != 0
-    assert "etcd has a leader, so its quorum is not lost" in refused.stdout
+    assert "etcd has a leader, so it has not lost quorum" in refused.stdout
     cluster.reset_namespace("newest")
     for host in CONTROL[1:]:
         lab.lab.renew(host)
@@ -326,7 +326,7 @@ def test_restore_to_new_hosts_when_all_control_plane_nodes_are_lost(cluster: Clu
     refused = lab.play(SITE)
     assert refused.returncode != 0
     output = " ".join(refused.stdout.split())
-    assert "copies of an older kubernetes" in output
+    assert "have backups of a previous kubernetes cluster" in output
     assert "holdfast restore kubernetes" in output
     assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
     assert cluster.get_json("-n kept secret word")["data"]["word"] == "eHl6enk="

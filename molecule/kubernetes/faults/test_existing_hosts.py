@@ -50,7 +50,7 @@ def test_a_firewall_that_blocks_pod_traffic_is_reported(cluster: Cluster) -> Non
         output = assert_succeeded(cluster.lab.make("assess"))
     finally:
         cluster.lab.run(WORKERS[0], "nft delete table ip theirs")
-    assert re.search(f"^in the way +{WORKERS[0]} +table ip theirs drops what is forwarded", output, re.MULTILINE), (
+    assert re.search(f"^in the way +{WORKERS[0]} +table ip theirs drops forwarded packets", output, re.MULTILINE), (
         output
     )
 
@@ -66,11 +66,11 @@ def test_nodes_of_another_cluster_are_refused_until_they_are_reset(cluster: Clus
     for arguments in (("upgrade", "SERVICE=kubernetes"), ("rotate", "SECRET=kubernetes/ca")):
         refused = lab.make(*arguments)
         assert refused.returncode != 0
-        assert "are of a server that the site has not set up" in refused.stdout
+        assert "belongs to a server that the site does not manage" in refused.stdout
     refused = lab.play(SITE, "-e", f"site_confirm_data_loss={','.join(f'{host}/kubernetes_node' for host in hosts)}")
     assert refused.returncode != 0
     for host in hosts:
-        assert f"{host} is a node of a Kubernetes cluster already, which a run would break" in refused.stdout
+        assert f"{host} is already a node of a Kubernetes cluster, which a deployment would break" in refused.stdout
         assert f"--confirm-data-loss {host}/kubernetes" not in refused.stdout
         cluster.kubectl(f"drain {host} --ignore-daemonsets --delete-emptydir-data --timeout=240s")
         lab.run(host, RESET_NODE, timeout=300)

@@ -63,7 +63,7 @@ def test_a_corrupt_archive_is_rejected_and_a_mistagged_image_is_replaced(
     assert digest() not in ("", expected)
     refused = preload_pause(lab, tmp_path, node, directory=str(tmp_path / "mirror"))
     assert f"{image.reference}: " in refused["msg"]
-    assert "is damaged: its sum is" in refused["msg"]
+    assert "is corrupt: its checksum is" in refused["msg"]
     assert digest() != expected
     assert preload_pause(lab, tmp_path, node)["missing"] == [image.reference]
     assert digest() == expected
@@ -91,7 +91,7 @@ def test_a_node_keeps_its_kubelet_and_preflight_runs_before_any_change(
 
     status, output = converge(mirror_lock=str(newer), kubernetes_node_images=["pause"])
     assert status == 0, output[-3000:]
-    assert f"with Kubernetes {before} and keeps it; the lock file says 9.9.9" in output
+    assert f"with Kubernetes {before} and stays at that version; the lock file specifies 9.9.9" in output
     status, output = converge(kubernetes_node_memory=99999999)
     assert status != 0
     assert "nothing was changed: the host has" in output

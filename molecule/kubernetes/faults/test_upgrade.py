@@ -65,7 +65,7 @@ def cordoned(cluster: Cluster) -> set[str]:
 def upgrade_if_unlocked(lab: RunningLab, *options: str) -> subprocess.CompletedProcess[str]:
     """Run an upgrade and assert that no other controller held the lock."""
     result = lab.play(UPGRADE, "--tags", "kubernetes", *options)
-    assert "another controller is at work" not in result.stdout
+    assert "another controller is active" not in result.stdout
     return result
 
 
@@ -92,7 +92,7 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: list[str]) -> None:
     lab = cluster.lab
     output = assert_succeeded(lab.play(SITE, *TAGS))
-    assert f"keeps it; the lock file says {AFTER}" in output
+    assert f"stays at that version; the lock file specifies {AFTER}" in output
     assert_unchanged(lab.play(SITE, *TAGS))
     assert (set(versions(cluster).values()), Kubernetes(lab).api_server_versions()) == ({f"v{BEFORE}"}, {f"v{BEFORE}"})
     proxy = cluster.get_json("-n kube-system daemonset kube-proxy")["spec"]["template"]["spec"]["containers"][0]
@@ -101,7 +101,7 @@ def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: lis
     lab.lab.renew(WORKERS[1])
     refused = lab.play(SITE)
     assert refused.returncode == 2
-    assert f"this host has kubeadm and kubelet v{AFTER}, and the cluster has v{BEFORE}" in refused.stdout
+    assert f"this host has kubeadm and kubelet v{AFTER}, but the cluster runs v{BEFORE}" in refused.stdout
     assert_succeeded(lab.play(SITE, *older))
 
 
@@ -127,13 +127,13 @@ def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
         assert_succeeded(deployment)
         assert midway_versions & {f"v{AFTER}"} <= service.api_server_versions()
         if midway_versions != {f"v{BEFORE}"}:
-            assert "an upgrade was cut off" in deployment.stderr
+            assert "an upgrade was interrupted" in deployment.stderr
         # Modules that the killed controller started keep running on the hosts and hold the lock.
         held = eventually(
             lambda: upgrade_if_unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "the lock is free"
         )
         assert held.returncode == 2, held.stdout
-        assert "is held by PodDisruptionBudget keep: 2 pods are healthy, 2 have to be" in held.stdout
+        assert "is blocked by PodDisruptionBudget keep: 2 pods are healthy, 2 are required" in held.stdout
         kubelet_versions = versions(cluster)
         assert {kubelet_versions[name] for name in CONTROL} == {f"v{AFTER}"}
         cluster.kubectl("-n upgraded delete poddisruptionbudget keep")

@@ -13,8 +13,8 @@ from molecule.kubernetes.conftest import CONTROL, Cluster
 LIST_BACKUPS = """
 import runpy
 restic = runpy.run_path("/usr/local/lib/holdfast/kubernetes/backup")
-found = restic["all_copies"](restic["load"]("/etc/holdfast/backup/kubernetes/settings.json"))
-print(restic["json"].dumps({name: [copy.time for copy in copies] for name, copies in found.items()}))
+found = restic["list_all_backups"](restic["load"]("/etc/holdfast/backup/kubernetes/settings.json"))
+print(restic["json"].dumps({name: [backup.time for backup in backups] for name, backups in found.items()}))
 """
 
 

@@ -62,9 +62,10 @@ def test_a_csr_for_a_foreign_name_is_not_approved(cluster: Cluster) -> None:
     try:
         result = cluster.play("site")
         output = assert_succeeded(result) + result.stderr
-        assert "names kubernetes.default, which nobody declared of application-a1" in " ".join(output.split())
+        reason = "it contains kubernetes.default, which the inventory does not list for application-a1"
+        assert reason in " ".join(output.split())
         assert cluster.get_json("csr foreign")["status"] == {}
-        assert "kubernetes.default, which nobody" in " ".join(cluster.play("verify").stdout.split())
+        assert reason in " ".join(cluster.play("verify").stdout.split())
     finally:
         cluster.kubectl("delete csr foreign")
 

@@ -90,7 +90,7 @@ def test_a_disruption_budget_stops_a_reboot_until_it_allows_the_drain(holdfast: 
     before, reboot = holdfast.boots(), ("reboot", "--host", WORKER, "--yes")
     cluster.kubectl("-n maintenance create poddisruptionbudget keep --selector=app=shop --max-unavailable=0")
     refused = holdfast(*reboot, "-e", "kubernetes_node_drain_timeout=20", code=2)
-    assert "is held by PodDisruptionBudget keep" in " ".join(refused.split())
+    assert "is blocked by PodDisruptionBudget keep" in " ".join(refused.split())
     assert holdfast.boots() == before
     assert cordoned(cluster) == {WORKER}
     cluster.kubectl("-n maintenance delete poddisruptionbudget keep")

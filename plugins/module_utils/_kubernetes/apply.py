@@ -72,7 +72,7 @@ class Apply:
     def run(self, given: Sequence[object], *, check: bool, confirm_data_loss: Collection[str] = ()) -> Outcome:
         """Apply the set after validating it with a server-side dry run. Raises Failed.
 
-        confirm_data_loss: namespaces and CRDs that may be deleted with the unmanaged objects in them, see `confirmation_name`.
+        confirm_data_loss: namespaces and CRDs to delete even with unmanaged objects, see `confirmation_name`.
         """
         manifests = [applyset.with_member_label(obj, self.part_of) for obj in applyset.parse(given)]
         declared = [applyset.key(obj) for obj in manifests]

@@ -176,26 +176,26 @@ def _name(tag: int, value: bytes) -> str:
     raise ValueError("an alternative name is neither a DNS name nor an IP address")
 
 
-def pending_requests(ask: Requester) -> list[Object]:
+def pending_requests(send: Requester) -> list[Object]:
     """Return the kubelet serving CSRs that are still pending."""
-    response = ask("GET", f"{PATH}?fieldSelector=spec.signerName%3D{SIGNER.replace('/', '%2F')}", None) or {}
+    response = send("GET", f"{PATH}?fieldSelector=spec.signerName%3D{SIGNER.replace('/', '%2F')}", None) or {}
     return [request for request in response.get("items", ()) if not (request.get("status") or {}).get("conditions")]
 
 
 def approve(
-    ask: Requester, nodes: Mapping[str, Iterable[str]], *, check: bool = False
+    send: Requester, nodes: Mapping[str, Iterable[str]], *, check: bool = False
 ) -> tuple[list[str], dict[str, str]]:
     """Approve valid CSRs. Return the approved nodes, sorted, and the reason for each CSR left pending.
 
-    Nothing is written in check mode. Exceptions from `ask` propagate.
+    Nothing is written in check mode. Exceptions from `send` propagate.
     """
     approved, pending = set(), {}
-    for request in pending_requests(ask):
+    for request in pending_requests(send):
         name = request["metadata"]["name"]
         reason = rejection_reason(request, nodes)
         if reason:
             pending[name] = reason
-        elif check or ask("PUT", f"{PATH}/{name}/approval", with_approval(request)) is not None:
+        elif check or send("PUT", f"{PATH}/{name}/approval", with_approval(request)) is not None:
             approved.add(request["spec"]["username"][len(_USER) :])
     return sorted(approved), pending
 
@@ -206,7 +206,7 @@ def with_approval(request: Mapping[str, Any]) -> Object:
         "type": "Approved",
         "status": "True",
         "reason": "HoldfastInventory",
-        "message": "Names and addresses are those that are declared of the node.",
+        "message": "The names and addresses match the node's inventory entry.",
     }
     csr = {"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", **request}
     return {**csr, "status": {**(request.get("status") or {}), "conditions": [condition]}}

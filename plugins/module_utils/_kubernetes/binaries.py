@@ -69,21 +69,21 @@ def flag_errors(manifests: Mapping[str, str]) -> list[str]:
     """Return the flag errors in new manifests, passed by pod name. No server is started."""
     errors = []
     for pod, (flag, value, expected) in _VALIDATION_RUNS.items():
-        program = Binary.from_manifest(manifests[pod]) if pod in manifests else None
-        if program and program.has_image():
-            flags = {name: flag_value for name, flag_value in program.flags.items() if name != flag}
+        binary = Binary.from_manifest(manifests[pod]) if pod in manifests else None
+        if binary and binary.has_image():
+            flags = {name: flag_value for name, flag_value in binary.flags.items() if name != flag}
             reason = parse_flag_error(
-                _run_validation(pod, program, {**flags, **({flag: value} if value else {})}), expected
+                _run_validation(pod, binary, {**flags, **({flag: value} if value else {})}), expected
             )
             errors += [f"{pod} rejects its flags: {reason}"] if reason else []
     return errors
 
 
-def _run_validation(name: str, program: Binary, flags: Mapping[str, str]) -> str:
+def _run_validation(name: str, binary: Binary, flags: Mapping[str, str]) -> str:
     """Run a binary with flags that make it exit, and return its standard error; empty if it cannot be run."""
     with tempfile.TemporaryDirectory(prefix="holdfast-image-") as directory:
         try:
-            return run([str(program.mount(Path(directory), name)), *arguments(flags)], timeout=120, check=False).err
+            return run([str(binary.mount(Path(directory), name)), *arguments(flags)], timeout=120, check=False).err
         except Failed:
             return ""
         finally:

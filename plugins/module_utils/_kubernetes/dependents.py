@@ -71,14 +71,16 @@ def unmanaged_objects(objects: Iterable[Mapping[str, Any]], ours: Collection[Key
     )
 
 
-def describe_loss(live: Mapping[str, Any], missed: Collection[Key], silent: Collection[str]) -> Loss | None:
+def describe_loss(live: Mapping[str, Any], unmanaged: Collection[Key], unavailable: Collection[str]) -> Loss | None:
     """Describe the data loss from deleting an object; None if nothing would be lost."""
     reasons = []
-    if missed:
-        listed = ", ".join(map(str, sorted(missed)[:_MAX_LISTED])) + (", ..." if len(missed) > _MAX_LISTED else "")
-        reasons.append(f"contains {len(missed)} unmanaged object{'s' if len(missed) > 1 else ''} ({listed})")
-    if silent and live["kind"] == "Namespace":
-        reasons.append(f"may contain objects of {', '.join(silent)}, whose API is currently unavailable")
+    if unmanaged:
+        listed = ", ".join(map(str, sorted(unmanaged)[:_MAX_LISTED])) + (
+            ", ..." if len(unmanaged) > _MAX_LISTED else ""
+        )
+        reasons.append(f"contains {len(unmanaged)} unmanaged object{'s' if len(unmanaged) > 1 else ''} ({listed})")
+    if unavailable and live["kind"] == "Namespace":
+        reasons.append(f"may contain objects of {', '.join(unavailable)}, whose API is currently unavailable")
     description = f"{applyset.key(live)} is no longer declared, but {' and '.join(reasons)}"
     return Loss(confirmation_name(live), description) if reasons else None
 

@@ -23,9 +23,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries as kube_program
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries, kubeadm, member, static
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm, member, static
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore as kube_restore
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     Client,
@@ -82,21 +81,21 @@ def clean() -> None:
         run(["systemctl", "reset-failed", f"{unit}.service"], check=False)
     for directory in ("etcd-image", "api-image"):
         if (HOME / directory).is_dir():
-            kube_program.unmount(HOME / directory)
+            binaries.unmount(HOME / directory)
     shutil.rmtree(HOME, ignore_errors=True)
 
 
-def start(unit: str, program: kube_program.Binary, place: Path, name: str, flags: Mapping[str, str]) -> None:
+def start(unit: str, binary: binaries.Binary, place: Path, name: str, flags: Mapping[str, str]) -> None:
     """Run a binary from its image with resource limits. Raises Failed."""
     place.mkdir(mode=0o700)
-    argv = [str(program.mount(place, name)), *kube_program.arguments(flags)]
+    argv = [str(binary.mount(place, name)), *binaries.arguments(flags)]
     run(["systemd-run", "--quiet", "--collect", f"--unit={unit}", *_LIMITS, *argv])
 
 
 def start_from_backup(snapshot: Path, encryption: Path, seconds: float) -> Client:
     """Start etcd and an API server from the backup and return a client. Raises Failed with their last log lines."""
     manifests = static.current_manifests()
-    etcd, api = (kube_program.Binary.from_manifest(manifests[pod]) for pod in ("etcd", "kube-apiserver"))
+    etcd, api = (binaries.Binary.from_manifest(manifests[pod]) for pod in ("etcd", "kube-apiserver"))
     plan = restore.Plan("drill", {"drill": f"https://127.0.0.1:{PEER}"}, "drill", HOME / "etcd")
     restore.prepare(plan, snapshot, "root")
     current_config = kube_restore.ENCRYPTION.read_text(encoding="utf-8")
@@ -123,14 +122,14 @@ def list_objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Ob
 
 
 def missing_objects(
-    live: Mapping[str, Mapping[str, Object]], copy: Mapping[str, Mapping[str, Object]], made: float
+    live: Mapping[str, Mapping[str, Object]], backup: Mapping[str, Mapping[str, Object]], made: float
 ) -> list[str]:
     """Return the live objects that predate the backup (`made`, in Unix time) but are missing from it."""
     missing = []
     for path, by_uid in live.items():
         for uid, metadata in by_uid.items():
             if (
-                uid not in copy.get(path, {})
+                uid not in backup.get(path, {})
                 and parse_timestamp(metadata["creationTimestamp"]) < made - _CLOCK_TOLERANCE
             ):
                 prefix = f"{metadata['namespace']}/" if metadata.get("namespace") else ""

@@ -40,7 +40,7 @@ class ProbeResults:
 
     nodes: Sequence[Object] = ()
     serving: kube_serving.ProbeResults = field(default_factory=kube_serving.ProbeResults)
-    undecided: Mapping[str, str] = field(default_factory=dict)
+    pending: Mapping[str, str] = field(default_factory=dict)
     waiting: Sequence[str] = ()
     servers: Mapping[str, str] = field(default_factory=dict)
     names: Mapping[str, str] = field(default_factory=dict)
@@ -59,11 +59,13 @@ def find_problems(declared: Iterable[str], reading: ProbeResults, *, metrics: bo
     for name, node in nodes.items():
         problems += [f"{name} {reason}" for reason in _node_problems(node)]
     problems += [
-        f"{name}: the kubelet has no valid certificate: {reason}" for name, reason in reading.serving.lacking.items()
+        f"{name}: the kubelet has no valid certificate: {reason}" for name, reason in reading.serving.untrusted.items()
     ]
-    problems += [f"{name}: the kubelet does not respond: {reason}" for name, reason in reading.serving.silent.items()]
+    problems += [
+        f"{name}: the kubelet does not respond: {reason}" for name, reason in reading.serving.unreachable.items()
+    ]
     problems += [f"{name} is waiting for its CSR to be approved" for name in reading.waiting]
-    problems += [f"CSR {name} is pending: {reason}" for name, reason in reading.undecided.items()]
+    problems += [f"CSR {name} is pending: {reason}" for name, reason in reading.pending.items()]
     problems += [f"DNS lookup at {address} failed: {reason}" for address, reason in reading.names.items() if reason]
     if metrics and isinstance(reading.metrics, str):
         problems.append(f"metrics are unavailable: {reading.metrics}")
@@ -112,9 +114,9 @@ def collect(
     )
 
 
-def _probe_all(asked: Sequence[str], function: Callable[[str], str]) -> dict[str, str]:
-    with ThreadPoolExecutor(max(1, min(32, len(asked)))) as pool:
-        return dict(zip(asked, pool.map(function, asked)))
+def _probe_all(targets: Sequence[str], function: Callable[[str], str]) -> dict[str, str]:
+    with ThreadPoolExecutor(max(1, min(32, len(targets)))) as pool:
+        return dict(zip(targets, pool.map(function, targets)))
 
 
 def _addresses(endpoints: Mapping[str, Any]) -> list[str]:

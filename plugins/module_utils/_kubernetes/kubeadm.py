@@ -57,10 +57,10 @@ _KUBEADM_TIMEOUT = 900
 
 @dataclass(frozen=True)
 class HostState:
-    """Local kubeadm state. joined: the host has cluster credentials; begun: the interrupted operation, if any."""
+    """Local kubeadm state. joined: the host has cluster credentials; unfinished: the interrupted operation, if any."""
 
     joined: bool
-    begun: str = ""
+    unfinished: str = ""
 
 
 def read_host_state() -> HostState:
@@ -72,9 +72,9 @@ def read_host_state() -> HostState:
 
 def membership_state(host: HostState, *, live: bool) -> str:
     """Return MEMBER, JOINABLE, UNFORMED or BOOTSTRAPPING for a host. live: whether a cluster responds."""
-    if host.joined and not host.begun:
+    if host.joined and not host.unfinished:
         return MEMBER
-    if host.begun == "init":
+    if host.unfinished == "init":
         return BOOTSTRAPPING
     return JOINABLE if live else UNFORMED
 
@@ -210,19 +210,19 @@ class Kubeadm:
             for kind in ("key", "crt"):
                 Path(directory, f"{name}.{kind}").replace(PKI / f"{name}.{kind}")
 
-    def _start_operation(self, verb: str, cluster: str) -> _InProgress:
+    def _start_operation(self, operation: str, cluster: str) -> _InProgress:
         """Start a bootstrap or join, or resume one: kubeadm's phases are repeatable, but its preflight checks are not.
 
         An aborted restore is not resumed; only its certificates are kept.
         """
-        interrupted = read_host_state().begun
+        interrupted = read_host_state().unfinished
         shutil.rmtree(STOPPED, ignore_errors=True)
         if interrupted == RESTORE:
             KUBELET.unlink(missing_ok=True)
         self.config = ignore_preflight_check(
             self.config, "all" if interrupted not in ("", RESTORE) else check_data_dir(cluster)
         )
-        return _InProgress(verb)
+        return _InProgress(operation)
 
     def bootstrap(self) -> None:
         """Bootstrap a cluster, or resume an interrupted bootstrap."""
@@ -257,12 +257,12 @@ class Kubeadm:
 class _InProgress:
     """Context that marks a kubeadm operation as in progress. Entering returns whether one was interrupted."""
 
-    def __init__(self, verb: str) -> None:
-        self.verb = verb
+    def __init__(self, operation: str) -> None:
+        self.operation = operation
 
     def __enter__(self) -> bool:
         resumed = IN_PROGRESS_MARKER.exists()
-        durable.write(IN_PROGRESS_MARKER, f"{self.verb}\n")
+        durable.write(IN_PROGRESS_MARKER, f"{self.operation}\n")
         return resumed
 
     def __exit__(self, kind: object, *_: object) -> None:

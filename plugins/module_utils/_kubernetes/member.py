@@ -61,7 +61,7 @@ def join(spec: NodeSpec, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server
     cluster = kubernetes_kubeadm.uploaded_config(client)
     check_version(kubeadm.version, kubernetes_kubeadm.version_of(cluster))
     host = kubernetes_kubeadm.read_host_state()
-    if host.begun in ("", kubernetes_kubeadm.RESTORE):
+    if host.unfinished in ("", kubernetes_kubeadm.RESTORE):
         _remove_stale_node(spec, etcd, client)
         kubernetes_kubeadm.clear_pod_network()
     kubeadm.join(kubeadm.issue_node_credentials(spec.name), server, cluster=cluster)
@@ -185,7 +185,7 @@ def reconcile(
         static.start_all()
     absent_names = missing_names(trust.LEAVES[trust.CA], spec.api_names)
     if absent_names:  # the API server reloads its certificate automatically
-        outcome.steps.append(f"certify {', '.join(absent_names)}")
+        outcome.steps.append(f"add {', '.join(absent_names)} to the API server certificate")
         if not check:
             kubeadm.reissue_certificate("apiserver")
     to_renew = (
@@ -205,7 +205,7 @@ def reconcile(
         )
         return outcome
     updated = trust.embed_ca_bundle(trust.KUBECONFIGS, trust.CA.read_text(encoding="utf-8"), check=check)
-    outcome.steps += [f"trust other authorities in {name}" for name in updated]
+    outcome.steps += [f"update the CA bundle in {name}" for name in updated]
     replace_static_pods(spec, kubeadm, pods, adapter, lock, outcome=outcome, check=check)
     outcome.steps += reconcile_kubelet(spec, client, check=check)
     declared = kubeadm.cluster_configuration()
@@ -227,7 +227,7 @@ def version(client: Client) -> str:
 
 
 def replace_static_pods(
-    wish: NodeSpec,
+    spec: NodeSpec,
     kubeadm: kubernetes_kubeadm.Kubeadm,
     pods: static.Pods,
     adapter: guard.Adapter,
@@ -247,15 +247,15 @@ def replace_static_pods(
         if refusal:
             raise Failed(refusal)
     to_restart = {**before, **changed} if interrupted else changed
-    outcome.steps += [f"replace {pod}" if pod in changed else f"start {pod} anew" for pod in to_restart]
+    outcome.steps += [f"replace {pod}" if pod in changed else f"restart {pod}" for pod in to_restart]
     outcome.diff += [(f"{kubernetes_kubeadm.MANIFESTS}/{pod}.yaml", before[pod], text) for pod, text in changed.items()]
     if changed:
         require("new static pods", lambda: binaries.flag_errors(changed))
     if to_restart and not check:
-        stop = guard.Stop(wish.name, leader="etcd" in to_restart, timeout=wish.timeout)
+        stop = guard.Stop(spec.name, leader="etcd" in to_restart, timeout=spec.timeout)
 
         def restart_pods() -> None:
             with static.restarting():
-                pods.restart_or_roll_back(to_restart, wish.timeout)
+                pods.restart_or_roll_back(to_restart, spec.timeout)
 
         guard.stop(adapter, lock, stop, restart_pods)

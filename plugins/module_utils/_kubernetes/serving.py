@@ -30,10 +30,10 @@ _HANDSHAKE_TIMEOUT, _CONCURRENCY = 3.0, 32
 
 @dataclass(frozen=True)
 class ProbeResults:
-    """Kubelet probe results by node. lacking: certificate problems; silent: why a kubelet is unreachable."""
+    """Kubelet probe results by node. untrusted: certificate problems; unreachable: why a kubelet is unreachable."""
 
-    lacking: Mapping[str, str] = field(default_factory=dict)
-    silent: Mapping[str, str] = field(default_factory=dict)
+    untrusted: Mapping[str, str] = field(default_factory=dict)
+    unreachable: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -41,13 +41,13 @@ class ApprovalResult:
     """The nodes whose CSRs were approved, the reason for each pending CSR, and the last probe results."""
 
     approved: list[str]
-    left: dict[str, str]
-    look: ProbeResults
+    pending: dict[str, str]
+    probes: ProbeResults
 
 
 def approve_and_wait(
-    ask: Requester,
-    look: Callable[[], ProbeResults],
+    send: Requester,
+    probe: Callable[[], ProbeResults],
     identities: Mapping[str, Iterable[str]],
     seconds: float,
     *,
@@ -61,10 +61,10 @@ def approve_and_wait(
     approved: set[str] = set()
     deadline = clock.now() + seconds
     while True:
-        new, pending = approve.approve(ask, identities, check=check)
+        new, pending = approve.approve(send, identities, check=check)
         approved.update(new)
-        results = look()
-        if check or not results.lacking or clock.now() >= deadline:
+        results = probe()
+        if check or not results.untrusted or clock.now() >= deadline:
             return ApprovalResult(sorted(approved), pending, results)
         clock.sleep(1)
 
@@ -79,12 +79,12 @@ def require_certificates(client: Client, authorities: str, names: Iterable[str],
 
     def probe_all() -> ProbeResults:
         results = probe_kubelets([node for path in paths if (node := client.get(path))], authorities)
-        return ProbeResults({**results.lacking, **results.silent})
+        return ProbeResults({**results.untrusted, **results.unreachable})
 
     result = approve_and_wait(client_requester(client), probe_all, declared, seconds)
-    if result.look.lacking:
-        reasons = [f"{name}: {reason}" for name, reason in sorted(result.look.lacking.items())]
-        pending = [f"CSR {name} is pending: {reason}" for name, reason in result.left.items()]
+    if result.probes.untrusted:
+        reasons = [f"{name}: {reason}" for name, reason in sorted(result.probes.untrusted.items())]
+        pending = [f"CSR {name} is pending: {reason}" for name, reason in result.pending.items()]
         raise Failed(f"kubelets do not serve a trusted certificate after {seconds:g} s: {'; '.join(reasons + pending)}")
 
 

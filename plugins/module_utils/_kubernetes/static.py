@@ -49,7 +49,7 @@ KUBELET = "kubelet.service"
 
 #: Exists while static pods restart. The process that restarts them holds a lock on it, released when it exits.
 RESTART_MARKER = KUBERNETES / "holdfast-beginning"
-BUSY, INTERRUPTED = "busy", "cut off"
+BUSY, INTERRUPTED = "busy", "interrupted"
 
 #: Flags that etcd reads only at its first start, and whose values kubeadm knows only then.
 _INITIAL_CLUSTER_FLAGS = re.compile(r"(?m)^ *- --initial-cluster(?:-state)?=.*\n")
@@ -269,9 +269,9 @@ class Pods:
         def poll() -> str:
             nonlocal seen, since
             pods = {pod: self._pod(pod) for pod in PODS}
-            begun = [(_hash(pod), str(_started_at(pod))) for pod in pods.values()]
-            if begun != seen:
-                seen, since = begun, self.clock.now()
+            current = [(_hash(pod), str(_started_at(pod))) for pod in pods.values()]
+            if current != seen:
+                seen, since = current, self.clock.now()
             problems = [f"{pod}: {reason}" for pod, live in pods.items() if (reason := pod_problem(live))]
             if not problems and self.clock.now() - since < _STABLE_SECONDS:
                 return "static pods restarted moments ago"

@@ -107,9 +107,9 @@ def reconcile_kubelet(authorities: str, seconds: float, *, check: bool) -> list[
     The kubelet generates its own keys and requests certificates as the node. A control plane node approves the serving
     certificate, see `approve`. Resumes if it was interrupted. Returns the steps. Raises Failed.
     """
-    steps = [f"trust other authorities in {name}" for name in embed_ca_bundle([KUBELET], authorities, check=check)]
+    steps = [f"update the CA bundle in {name}" for name in embed_ca_bundle([KUBELET], authorities, check=check)]
     if not CA.is_file() or not same_cas(CA.read_text(encoding="utf-8"), authorities):
-        steps.append(f"trust other authorities in {CA.name}")
+        steps.append(f"update the CA bundle in {CA.name}")
         if not check:
             durable.write(CA, authorities)
     to_renew = [leaf for leaf in (CLIENT, SERVER) if leaf.exists() and not is_signed_by(leaf, authorities)]

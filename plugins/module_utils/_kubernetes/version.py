@@ -41,11 +41,11 @@ class ClusterVersions:
         return sorted(url for url, version in self.servers.items() if version != target)
 
 
-def upgrade_blockers(target: str, look: ClusterVersions) -> list[str]:
+def upgrade_blockers(target: str, versions: ClusterVersions) -> list[str]:
     """Return why the cluster cannot be upgraded to the target version; empty if it can."""
     target_version = parse(target)
-    reasons = [f"{url} does not respond" for url, version in look.servers.items() if not version]
-    for url, version in look.servers.items():
+    reasons = [f"{url} does not respond" for url, version in versions.servers.items() if not version]
+    for url, version in versions.servers.items():
         if version and parse(version) > target_version:
             reasons.append(f"{url} runs {version}, and Kubernetes cannot be downgraded: the lock file has {target}")
         elif version and parse(version)[:2] < (target_version[0], target_version[1] - 1):
@@ -53,7 +53,7 @@ def upgrade_blockers(target: str, look: ClusterVersions) -> list[str]:
             reasons.append(
                 f"{url} runs {version}, and minor versions cannot be skipped: upgrade to {step} before {target}"
             )
-    for name, version in look.kubelets.items():
+    for name, version in versions.kubelets.items():
         if parse(version) > target_version:
             reasons.append(f"the kubelet on {name} runs {version}, and must not be newer than an API server")
         elif parse(version)[1] < target_version[1] - KUBELET_SKEW:

@@ -132,7 +132,7 @@ class Kubernetes(Service):
         for host in self.members:
             server_flag = f"--server=https://{self.lab.address(host)}:6443"
             if self.lab.run(host, f"{KUBECTL} {server_flag} get --raw /readyz 2>/dev/null", check=False) != "ok":
-                return f"the API server of {host} is not ready"
+                return f"the API server on {host} is not ready"
         nodes = json.loads(self.kubectl("get nodes -o json"))["items"]
         if unready := not_ready(nodes):
             return f"not ready: {', '.join(unready)}"

@@ -225,7 +225,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     if not shutil.which("go"):
         pytest.skip("Go is required to build an API server, but is not installed")
     directory = tmp_path_factory.mktemp("cluster")
-    bin_dir = directory / "programs"
+    bin_dir = directory / "bin"
     bin_dir.mkdir()
     for name, needed in BINARIES.items():
         artifact_dir = ensure_built(name, needed)

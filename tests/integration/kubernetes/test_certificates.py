@@ -46,7 +46,7 @@ def conditions(cluster: Cluster, name: str) -> list[str]:
     return [item["type"] for item in live["status"].get("conditions", [])]
 
 
-@pytest.fixture(params=["client", "program"])
+@pytest.fixture(params=["client", "kubectl"])
 def transport(request: pytest.FixtureRequest, cluster: Cluster, client: kube.Client) -> approve.Requester:
     """Both transports to the API: the client and kubectl."""
     if request.param == "client":
@@ -64,7 +64,7 @@ def test_only_csrs_for_declared_names_are_approved(
     assert conditions(cluster, f"good-{name}") == []
     approved, pending = approve.approve(transport, NODES)
     assert approved == ["n1"]
-    assert "10.0.9.9, which nobody declared of n1" in pending[f"foreign-{name}"]
+    assert "10.0.9.9, which the inventory does not list for n1" in pending[f"foreign-{name}"]
     assert conditions(cluster, f"good-{name}") == ["Approved"]
     assert conditions(cluster, f"foreign-{name}") == []
     assert approve.approve(transport, NODES)[0] == []
@@ -97,7 +97,10 @@ def test_nodes_module_approves_csrs_and_is_idempotent(cluster: Cluster, tmp_path
         }
         tasks = [
             {"name": "Reconcile", "holdfast.platform.kubernetes_nodes": task, "register": "done"},
-            {"name": "Tell", "ansible.builtin.debug": {"msg": "absent={{ done.absent }} approved={{ done.approved }}"}},
+            {
+                "name": "Print",
+                "ansible.builtin.debug": {"msg": "absent={{ done.absent }} approved={{ done.approved }}"},
+            },
         ]
         playbook = tmp_path / "play.yml"
         playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))

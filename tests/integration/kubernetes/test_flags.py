@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries as kube_program
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries as kube_binaries
 from tests.integration.kubernetes.conftest import Cluster
 
 OIDC = ("--oidc-issuer-url=https://sso.example.org", "--oidc-client-id=cluster")
@@ -19,9 +19,9 @@ OIDC = ("--oidc-issuer-url=https://sso.example.org", "--oidc-client-id=cluster")
 def flags(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> dict[str, list[str]]:
     """Valid flags for each binary. The binaries come from the mirror; on a host they come from images."""
     directory, binaries = cluster.directory, (cluster.binaries / "kube-apiserver").resolve().parent
-    monkeypatch.setattr(kube_program.Binary, "there", lambda _: True)
-    monkeypatch.setattr(kube_program.Binary, "mount", lambda _, __, name: binaries / name)
-    monkeypatch.setattr(kube_program, "unmount", lambda _: None)
+    monkeypatch.setattr(kube_binaries.Binary, "has_image", lambda _: True)
+    monkeypatch.setattr(kube_binaries.Binary, "mount", lambda _, __, name: binaries / name)
+    monkeypatch.setattr(kube_binaries, "unmount", lambda _: None)
     return {
         "kube-apiserver": [
             f"--etcd-servers={cluster.etcd_url}",
@@ -45,13 +45,13 @@ def test_control_plane_flags_are_validated_without_starting_a_server(
     flags: dict[str, list[str]], tmp_path: Path
 ) -> None:
     good = {binary: manifest(binary, valid_flags) for binary, valid_flags in flags.items()}
-    assert kube_program.flag_errors(good) == []
+    assert kube_binaries.flag_errors(good) == []
     more = {
         "kube-apiserver": [*OIDC, f"--authentication-config={tmp_path}/authentication.yaml"],
         "kube-controller-manager": ["--no-such-flag"],
     }
     bad = {binary: manifest(binary, flags[binary] + more[binary]) for binary in flags}
-    server, manager = kube_program.flag_errors(bad)
+    server, manager = kube_binaries.flag_errors(bad)
     assert "authentication-config" in server
     assert "etcd-servers" not in server
-    assert manager == "kube-controller-manager refuses its flags: unknown flag: --no-such-flag"
+    assert manager == "kube-controller-manager rejects its flags: unknown flag: --no-such-flag"

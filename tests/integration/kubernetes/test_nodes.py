@@ -48,6 +48,6 @@ def test_node_is_reconciled_and_keeps_foreign_labels_and_taints(cluster: Cluster
 
 
 def test_missing_node_is_not_created(cluster: Cluster, client: kube.Client) -> None:
-    with pytest.raises(Failed, match="n0: the cluster has no node of this name"):
+    with pytest.raises(Failed, match="n0: no such node in the cluster"):
         nodes.reconcile(client, "n0", nodes.NodeSpec(), check=False)
     assert cluster.kubectl("get", "node", "n0", check=False).returncode != 0

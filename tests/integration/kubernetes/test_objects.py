@@ -172,7 +172,8 @@ def test_namespace_with_foreign_objects_is_pruned_only_if_confirmed(
         assert outcome.pruned == [f"Namespace {empty}"]
         (reason,) = outcome.kept
         assert (
-            f"Namespace {shop} is no longer declared, and holds 1 object of others (ConfigMap {shop}/orders)" in reason
+            f"Namespace {shop} is no longer declared, but contains 1 unmanaged object (ConfigMap {shop}/orders)"
+            in reason
         )
         assert f"site_confirm_data_loss=namespace/{shop} " in reason
     # The namespace is unchanged and remains in the set.
@@ -233,8 +234,8 @@ def test_interrupted_run_leaves_no_orphaned_objects(
         (manifest("Service", "x", "default", spec={"ports": [{"port": "eighty"}]}), "eighty|ports"),
         (config("x", "nowhere"), 'namespaces "nowhere" not found'),
         (config("x", ""), "metadata.namespace is missing"),
-        (manifest("Namespace", "x", "default"), "metadata.namespace has to go"),
-        (manifest("Gadget", "x", "default", "nobody.test/v1"), "serves no Gadget of nobody.test/v1"),
+        (manifest("Namespace", "x", "default"), "metadata.namespace must not be set"),
+        (manifest("Gadget", "x", "default", "nobody.test/v1"), "does not serve Gadget in nobody.test/v1"),
     ],
     ids=["name", "field", "type", "namespace", "no-namespace", "a-namespace", "kind"],
 )
@@ -250,7 +251,7 @@ def test_one_invalid_object_prevents_the_whole_apply(
 
 def test_an_object_of_another_set_is_refused(client: kube.Client, run: Run) -> None:
     run(config("shared", "default", a="1"))
-    with pytest.raises(Failed, match="ConfigMap default/shared: belongs to another set"):
+    with pytest.raises(Failed, match="ConfigMap default/shared: belongs to another ApplySet"):
         Apply(client, "another", "kube-system").run([config("shared", "default", a="2")], check=False)
 
 
@@ -279,7 +280,7 @@ def test_wait_reports_a_deployment_until_it_is_ready(
     run(*objects)
     apply = Apply(client, name, "kube-system")
     (reason,) = apply.wait(objects, 0)
-    assert reason == "Deployment.apps default/waits: its controller has not looked at it yet"
+    assert reason == "Deployment.apps default/waits: its controller has not observed the latest generation yet"
     ready = {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1}
     patch = json.dumps({"status": ready})
     cluster.kubectl("patch", "deployment", "waits", "--subresource=status", "--type=merge", "-p", patch)
@@ -305,7 +306,7 @@ def test_deployments_wait_for_ready_nodes_but_daemonsets_do_not(cluster: Cluster
     )
     applying.start()
     try:
-        eventually(lambda: exists("daemonset"), 30, "the daemons are there")
+        eventually(lambda: exists("daemonset"), 30, "the DaemonSet exists")
         time.sleep(2)
         assert not exists("deployment")
         set_node_ready("True")
@@ -322,19 +323,19 @@ def test_500_unchanged_objects_take_about_one_request_each(
     objects = [config(f"big-{number}", "default", a="x" * 1000) for number in range(500)]
     run(*objects)
     requests: list[str] = []
-    answer = kube.Client._send
+    send = kube.Client._send
 
     def counted(self: kube.Client, method: str, *payload: Any) -> bytes:
         requests.append(method)
-        return answer(self, method, *payload)
+        return send(self, method, *payload)
 
-    monkeypatch.setattr(kube.Client, "_answer", counted)
+    monkeypatch.setattr(kube.Client, "_send", counted)
     started = time.monotonic()
     assert not run(*objects).changed
     seconds = time.monotonic() - started
     assert len(requests) <= len(objects) + 10
     with capsys.disabled():
-        print(f"\n500 objects that nothing has to be done to: {seconds:.1f} s, {len(requests)} requests")
+        print(f"\n500 unchanged objects: {seconds:.1f} s, {len(requests)} requests")
 
 
 def test_module_reports_changes_without_secret_values(cluster: Cluster, name: str, tmp_path: Path) -> None:

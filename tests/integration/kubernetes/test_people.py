@@ -57,7 +57,7 @@ def test_generated_kubeconfig_grants_the_permissions_of_its_group(cluster: Clust
     def can_i(verb: str) -> str:
         return run_kubectl(cluster, f"--kubeconfig={file}", "auth", "can-i", verb, "pods").stdout.strip()
 
-    eventually(lambda: can_i("list") == "yes", 10, "the server knows of the binding")
+    eventually(lambda: can_i("list") == "yes", 10, "the binding takes effect")
     assert can_i("delete") == "no"
 
 
@@ -73,7 +73,7 @@ class Issuer:
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self) -> None:
-                body = json.dumps(issuer.said(self.path)).encode()
+                body = json.dumps(issuer.document(self.path)).encode()
                 self.send_response(200)
                 self.send_header("Content-Type", "application/json")
                 self.end_headers()
@@ -89,7 +89,7 @@ class Issuer:
         self.url = f"https://127.0.0.1:{self.server.server_port}"
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
-    def said(self, path: str) -> dict[str, Any]:
+    def document(self, path: str) -> dict[str, Any]:
         if path == "/.well-known/openid-configuration":
             return {"issuer": self.url, "jwks_uri": f"{self.url}/keys"}
         point = self.key.public_key().public_numbers()

@@ -99,5 +99,5 @@ def test_verify_reports_all_problems_in_one_message(tmp_path: Any) -> None:
     result = play(tmp_path, {}, yaml.safe_load((ROLE / "tasks/verify.yml").read_text(encoding="utf-8")))
     assert result.returncode != 0
     (message,) = [line for line in result.stdout.splitlines() if "Kubernetes: " in line]
-    for part in ("admin.conf: is not there", "not as they are declared: nodes ", "would be created: "):
+    for part in ("admin.conf: does not exist", "drift from the inventory: nodes ", "would be created: "):
         assert part in message

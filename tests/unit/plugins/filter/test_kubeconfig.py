@@ -43,11 +43,11 @@ def test_client_certificate_has_the_user_groups_and_expiry() -> None:
 @pytest.mark.parametrize(
     ("user", "groups", "lifetime", "reason"),
     [
-        ("anna", ["system:masters"], "1h", "'system:masters' is one of Kubernetes' own"),
-        ("system:admin", [], "1h", "'system:admin' is one of"),
-        ("", [], "1h", "'' has to have 1 to 64 characters"),
-        ("anna", [], "31d", "ends after 30 days"),
-        ("anna", [], "forever", "'forever' is not a span of time"),
+        ("anna", ["system:masters"], "1h", "'system:masters' is reserved by Kubernetes"),
+        ("system:admin", [], "1h", "'system:admin' is reserved"),
+        ("", [], "1h", "'' must be 1 to 64 characters long"),
+        ("anna", [], "31d", "its lifetime is limited to 30 days"),
+        ("anna", [], "forever", "'forever' is not a duration"),
     ],
 )
 def test_reserved_or_empty_name_and_invalid_lifetime_are_rejected(
@@ -58,5 +58,5 @@ def test_reserved_or_empty_name_and_invalid_lifetime_are_rejected(
 
 
 def test_kubeconfig_is_refused_without_a_cluster_ca() -> None:
-    with pytest.raises(AnsibleFilterError, match="run the site first"):
+    with pytest.raises(AnsibleFilterError, match="deploy the site first"):
         kubeconfig([], "anna", SERVERS)

@@ -39,7 +39,7 @@ def test_parse_flattens_lists_and_skips_empty_documents() -> None:
         ),
         pytest.param(
             manifest(metadata={"labels": {"ready": True}}),
-            r"objects\[0\]\.metadata\.labels\.ready: is True, it has to be a text",
+            r"objects\[0\]\.metadata\.labels\.ready: is True, but must be a string",
             id="label that YAML parsed as a boolean",
         ),
         pytest.param(
@@ -125,13 +125,13 @@ def test_object_key_round_trips_through_its_string_form(item: Key) -> None:
 @pytest.mark.parametrize(
     ("metadata", "reason"),
     [
-        ({}, "is not the parent of a set"),
+        ({}, "is not an ApplySet parent"),
         (
             {
                 "labels": {"applyset.kubernetes.io/id": "x"},
                 "annotations": {"applyset.kubernetes.io/tooling": "kubectl/v1.36"},
             },
-            "is the parent of a set of kubectl/v1.36",
+            "is an ApplySet parent of kubectl/v1.36",
         ),
     ],
 )
@@ -171,8 +171,8 @@ def test_diff_hides_secret_values() -> None:
     assert sides[0]["data"] == {"same": "(hidden)", "other": "(hidden), old", "gone": "(hidden), old"}
     assert sides[1]["data"] == {"same": "(hidden)", "other": "(hidden), new"}
     assert sides[1]["stringData"] == {"plain": "(hidden), new"}
-    annotated = manifest("Secret", metadata={"annotations": {applyset._LAST_APPLIED: "all of it"}})
-    assert "all of it" not in str(applyset.diff_sides(annotated, None))
+    annotated = manifest("Secret", metadata={"annotations": {applyset._LAST_APPLIED: "full manifest"}})
+    assert "full manifest" not in str(applyset.diff_sides(annotated, None))
 
 
 OWNER = {"ownerReferences": [{"kind": "Service", "name": "web", "uid": "1"}]}
@@ -256,20 +256,25 @@ def condition(kind: str, status: str = "True", message: str = "") -> Object:
     ("kind", "spec", "status", "reason"),
     [
         ("ConfigMap", {}, {}, ""),
-        ("Deployment", {"replicas": 2}, {}, "its controller has not looked"),
-        ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "updatedReplicas": 1}, "1 of 2 replicas are new"),
+        ("Deployment", {"replicas": 2}, {}, "its controller has not observed"),
+        ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "updatedReplicas": 1}, "1 of 2 replicas are updated"),
         ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "replicas": 3}, "1 old replicas"),
         ("Deployment", {"replicas": 2}, {**ROLLED_OUT, "availableReplicas": 1}, "1 of 2 replicas are available"),
         ("Deployment", {"replicas": 2}, ROLLED_OUT, ""),
         ("Deployment", {"replicas": 0}, OBSERVED, ""),
-        ("DaemonSet", {}, {**SCHEDULED, "updatedNumberScheduled": 1}, "1 of 3 nodes have the new pod"),
+        ("DaemonSet", {}, {**SCHEDULED, "updatedNumberScheduled": 1}, "1 of 3 nodes have the updated pod"),
         ("DaemonSet", {}, {**SCHEDULED, "numberAvailable": 2}, "2 of 3 pods are available"),
         ("DaemonSet", {}, SCHEDULED, ""),
         ("DaemonSet", {}, OBSERVED, ""),
         ("StatefulSet", {"replicas": 3}, {**OBSERVED, "readyReplicas": 2}, "2 of 3 pods are ready"),
-        ("StatefulSet", {"replicas": 3}, {**OBSERVED, "readyReplicas": 3, "updatedReplicas": 2}, "2 of 3 pods are new"),
+        (
+            "StatefulSet",
+            {"replicas": 3},
+            {**OBSERVED, "readyReplicas": 3, "updatedReplicas": 2},
+            "2 of 3 pods are updated",
+        ),
         ("StatefulSet", CANARY, {**OBSERVED, "readyReplicas": 3, "updatedReplicas": 2}, ""),
-        ("Job", {}, {}, "it runs"),
+        ("Job", {}, {}, "still running"),
         ("Job", {}, condition("Complete"), ""),
         ("Job", {}, condition("Failed", message="too often"), "Failed: too often"),
         ("APIService", {}, condition("Available", "False", "no endpoints"), "not Available: no endpoints"),

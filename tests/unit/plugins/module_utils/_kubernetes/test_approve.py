@@ -102,41 +102,41 @@ PEM_TEMPLATE = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE RE
     ("overrides", "reason"),
     [
         ({"signerName": "kubernetes.io/kube-apiserver-client-kubelet"}, "is for the signer"),
-        ({"username": "kubernetes-admin"}, "kubernetes-admin asks for it, who is no node"),
-        ({"groups": ["system:authenticated"]}, "who is no node"),
-        ({"username": "system:node:n3"}, "nobody declared the node n3"),
-        ({"username": "system:node:"}, "nobody declared the node"),
+        ({"username": "kubernetes-admin"}, "it comes from kubernetes-admin, not from a node"),
+        ({"groups": ["system:authenticated"]}, "not from a node"),
+        ({"username": "system:node:n3"}, "node n3 is not in the inventory"),
+        ({"username": "system:node:"}, "node  is not in the inventory"),
         ({"username": "system:node:n2"}, "its subject is system:node:n1, system:nodes, not"),
-        ({"usages": ["digital signature", "client auth"]}, "asks for the usages digital signature, client auth"),
-        ({"usages": [*USAGES, "client auth"]}, "asks for the usages"),
-        ({"usages": []}, r"asks for the usages \(none\)"),
-        ({"pem": pem(names=())}, "names nothing"),
+        ({"usages": ["digital signature", "client auth"]}, "requests the usages digital signature, client auth"),
+        ({"usages": [*USAGES, "client auth"]}, "requests the usages"),
+        ({"usages": []}, r"requests the usages \(none\)"),
+        ({"pem": pem(names=())}, "contains no DNS name or IP address"),
         (
             {"pem": pem(names=(*dns("n1"), *dns("kubernetes.default")))},
-            "names kubernetes.default, which nobody declared",
+            "contains kubernetes.default, which the inventory does not list",
         ),
-        ({"pem": pem(names=(*dns("n1"), *at("10.0.2.11")))}, "names 10.0.2.11, which"),
-        ({"pem": pem(names=dns("*.example.org"))}, r"names \*.example.org, which"),
-        ({"pem": pem(names=dns("N1"))}, "names N1, which"),
-        ({"pem": pem(names=(*dns("n1"), x509.RFC822Name("a@example.org")))}, "neither a host's nor an address"),
-        ({"pem": pem(names=(*dns("n1"), x509.UniformResourceIdentifier("spiffe://x")))}, "neither a host's"),
+        ({"pem": pem(names=(*dns("n1"), *at("10.0.2.11")))}, "contains 10.0.2.11, which"),
+        ({"pem": pem(names=dns("*.example.org"))}, r"contains \*.example.org, which"),
+        ({"pem": pem(names=dns("N1"))}, "contains N1, which"),
+        ({"pem": pem(names=(*dns("n1"), x509.RFC822Name("a@example.org")))}, "neither a DNS name nor an IP address"),
+        ({"pem": pem(names=(*dns("n1"), x509.UniformResourceIdentifier("spiffe://x")))}, "neither a DNS name"),
         ({"pem": pem(subject=[*SUBJECT, (ORGANIZATION, "system:masters")])}, "its subject is .*system:masters"),
         ({"pem": pem(subject=[*SUBJECT, (NAME, "system:node:n2")])}, "its subject is"),
         ({"pem": pem(subject=SUBJECT[1:])}, "its subject is system:node:n1, not"),
         ({"pem": pem(subject=[SUBJECT[0], (NAME, "system:node:n1\nO=x")])}, "its subject is"),
         ({"pem": pem(subject=[*SUBJECT, (NameOID.COUNTRY_NAME, "DE")])}, "its subject is"),
-        ({"pem": pem(more=[x509.BasicConstraints(ca=True, path_length=None)])}, "an extension that is unknown"),
+        ({"pem": pem(more=[x509.BasicConstraints(ca=True, path_length=None)])}, "unknown extension"),
         (
             {"pem": pem(attribute=(x509.oid.AttributeOID.CHALLENGE_PASSWORD, b"x"))},
-            "an attribute that is unknown|a part is",
+            "unknown attribute",
         ),
-        ({"pem": encoded(b"nothing of the kind")}, "holds no certificate request"),
-        ({"pem": "not base64!"}, "holds no certificate request"),
-        ({"pem": encoded(base64.b64decode(pem()) * 2)}, "holds no certificate request"),
-        ({"pem": encoded(b"x\n" + base64.b64decode(pem()))}, "holds no certificate request"),
-        ({"pem": encoded(PEM_TEMPLATE.format("MAA=").encode())}, "holds a request that no kubelet writes"),
-        ({"pem": encoded(PEM_TEMPLATE.format("MIID").encode())}, "holds a request that no kubelet writes"),
-        ({"pem": encoded(PEM_TEMPLATE.format("MA==").encode())}, "it is cut off|no kubelet writes"),
+        ({"pem": encoded(b"nothing of the kind")}, "contains no certificate request"),
+        ({"pem": "not base64!"}, "contains no certificate request"),
+        ({"pem": encoded(base64.b64decode(pem()) * 2)}, "contains no certificate request"),
+        ({"pem": encoded(b"x\n" + base64.b64decode(pem()))}, "contains no certificate request"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MAA=").encode())}, "is not a valid kubelet certificate request"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MIID").encode())}, "is not a valid kubelet certificate request"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MA==").encode())}, "is not a valid kubelet certificate request"),
     ],
 )
 def test_invalid_csr_is_not_approved_and_reason_is_given(overrides: dict[str, Any], reason: str) -> None:
@@ -173,7 +173,7 @@ class Api:
     def __init__(self, *requests: dict[str, Any], changed: str = "") -> None:
         self.requests, self.changed, self.written = requests, changed, []
 
-    def ask(self, method: str, path: str, body: Any) -> dict[str, Any] | None:
+    def send(self, method: str, path: str, body: Any) -> dict[str, Any] | None:
         if method == "GET":
             return {"items": list(self.requests)}
         if path.split("/")[-2] == self.changed:
@@ -185,7 +185,7 @@ class Api:
 def test_valid_csr_is_approved_and_invalid_csr_is_reported() -> None:
     done = {**request(), "status": {"conditions": [{"type": "Denied", "status": "True"}]}}
     api = Api(request(), {**request(usages=[]), "metadata": {"name": "csr-2"}}, done)
-    approved, pending = approve.approve(api.ask, NODES)
+    approved, pending = approve.approve(api.send, NODES)
     assert approved == ["n1"]
     assert list(pending) == ["csr-2"]
     ((path, body),) = api.written
@@ -197,22 +197,22 @@ def test_valid_csr_is_approved_and_invalid_csr_is_reported() -> None:
 
 def test_check_mode_writes_no_approval() -> None:
     api = Api(request())
-    assert approve.approve(api.ask, NODES, check=True) == (["n1"], {})
+    assert approve.approve(api.send, NODES, check=True) == (["n1"], {})
     assert api.written == []
 
 
 def test_concurrently_modified_csr_is_not_reported_as_approved() -> None:
-    assert approve.approve(Api(request(), changed="csr-1").ask, NODES) == ([], {})
+    assert approve.approve(Api(request(), changed="csr-1").send, NODES) == ([], {})
 
 
 KUBECTL = """#!{python}
 import pathlib, sys
 here = pathlib.Path(__file__).parent
 words = sys.argv[1:]
-with (here / "said").open("a") as log:
+with (here / "calls").open("a") as log:
     log.write(" ".join(words) + chr(10))
 if "get" in words:
-    print((here / "answer").read_text())
+    print((here / "response").read_text())
 elif (here / "conflict").exists():
     sys.exit("Error from server (Conflict): the object has been modified")
 else:
@@ -228,7 +228,7 @@ def test_approver_runs_as_a_standalone_script(tmp_path: Path, conflict: bool) ->
     kubectl.write_text(KUBECTL.format(python=sys.executable), encoding="utf-8")
     kubectl.chmod(kubectl.stat().st_mode | stat.S_IXUSR)
     listed = {"items": [request(), {**request(usages=[]), "metadata": {"name": "csr-2"}}]}
-    (tmp_path / "answer").write_text(json.dumps(listed), encoding="utf-8")
+    (tmp_path / "response").write_text(json.dumps(listed), encoding="utf-8")
     (tmp_path / "nodes.json").write_text(json.dumps(NODES), encoding="utf-8")
     if conflict:
         (tmp_path / "conflict").touch()
@@ -236,6 +236,6 @@ def test_approver_runs_as_a_standalone_script(tmp_path: Path, conflict: bool) ->
     environment = {**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"}
     done = subprocess.run(argv, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
-    assert ("n1: its serving certificate is approved" in done.stdout) is not conflict
-    assert "csr-2 stays undecided: asks for the usages" in done.stderr
+    assert ("n1: serving certificate approved" in done.stdout) is not conflict
+    assert "csr-2 stays pending: it requests the usages" in done.stderr
     assert conflict or json.loads((tmp_path / "sent").read_text(encoding="utf-8"))["metadata"]["uid"] == "u"

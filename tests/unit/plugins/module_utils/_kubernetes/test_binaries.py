@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries as kube_program
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries
 
 MANIFEST = """\
 spec:
@@ -25,9 +25,9 @@ spec:
 
 
 def test_image_and_flags_are_parsed_from_the_manifest() -> None:
-    program = kube_program.Binary.from_manifest(MANIFEST)
-    assert program.image == "registry.k8s.io/kube-apiserver:v1.36.3"
-    assert program.flags == {
+    binary = binaries.Binary.from_manifest(MANIFEST)
+    assert binary.image == "registry.k8s.io/kube-apiserver:v1.36.3"
+    assert binary.flags == {
         "--advertise-address": "10.78.1.11",
         "--etcd-servers": "https://127.0.0.1:2379",
         "--service-account-issuer": "https://kubernetes.default.svc",
@@ -36,8 +36,8 @@ def test_image_and_flags_are_parsed_from_the_manifest() -> None:
 
 
 def test_a_manifest_without_an_image_is_refused() -> None:
-    with pytest.raises(Failed, match="names no image"):
-        kube_program.Binary.from_manifest("")
+    with pytest.raises(Failed, match="has no image"):
+        binaries.Binary.from_manifest("")
 
 
 EXPECTED_ERROR = "--etcd-servers must be specified"
@@ -56,4 +56,4 @@ EXPECTED_ERROR = "--etcd-servers must be specified"
     ],
 )
 def test_flag_errors_are_extracted_except_the_expected_error(output: str, reason: str) -> None:
-    assert kube_program.parse_flag_error(output, EXPECTED_ERROR) == reason
+    assert binaries.parse_flag_error(output, EXPECTED_ERROR) == reason

@@ -37,7 +37,7 @@ def test_kubeconfig_credentials_are_parsed_and_hidden_from_repr() -> None:
     [
         ({}, "admin.conf: the current context has no 'clusters'"),
         ({"clusters": None, "users": None}, "admin.conf: the current context has no"),
-        (document({}, "http://here"), "admin.conf: the server 'http://here' has to begin with https://"),
+        (document({}, "http://here"), "admin.conf: the server 'http://here' must start with https://"),
     ],
 )
 def test_invalid_kubeconfig_is_refused(kubeconfig: dict[str, Any], reason: str) -> None:
@@ -46,7 +46,7 @@ def test_invalid_kubeconfig_is_refused(kubeconfig: dict[str, Any], reason: str) 
 
 
 def test_invalid_ca_certificate_is_refused() -> None:
-    with pytest.raises(Failed, match="can't be used"):
+    with pytest.raises(Failed, match="CA, certificate or key is invalid"):
         Client(kube.Access("https://here", "no certificate"))
 
 
@@ -85,7 +85,7 @@ def test_error_response_yields_message_reason_and_status(text: bytes, message: s
     [
         ([{"type": "Ready", "status": "True"}], ""),
         ([{"type": "Ready", "status": "False", "message": "no network"}], "no network"),
-        ([{"type": "MemoryPressure", "status": "False"}], "it has not said why"),
+        ([{"type": "MemoryPressure", "status": "False"}], "no reason reported"),
     ],
 )
 def test_unready_reason_comes_from_the_ready_condition(conditions: list[dict[str, str]], reason: str) -> None:
@@ -102,7 +102,7 @@ def scripted(monkeypatch: pytest.MonkeyPatch, responses: list[Exception | bytes]
         return found
 
     monkeypatch.setattr(kube, "tls_context", lambda _: None)
-    monkeypatch.setattr(Client, "_answer", respond)
+    monkeypatch.setattr(Client, "_send", respond)
     return Client(kube.Access("https://127.0.0.1:1", ""), sleep=lambda _: None, **options)
 
 
@@ -127,7 +127,7 @@ def test_dropped_connection_is_retried_but_untrusted_certificate_is_not(
     assert len(responses) == 2 - attempts
 
 
-FORBIDDEN = ApiError("may not", 403, "Forbidden")
+FORBIDDEN = ApiError("access denied", 403, "Forbidden")
 UNREADY = ApiError("[-]informer-sync failed", 500)
 
 
@@ -135,7 +135,7 @@ UNREADY = ApiError("[-]informer-sync failed", 500)
     ("responses", "found"),
     [
         ([FORBIDDEN, UNREADY, FORBIDDEN, b"ok", b'{"kind": "Status"}'], "Status"),
-        ([FORBIDDEN, b"ok", FORBIDDEN], "may not"),
+        ([FORBIDDEN, b"ok", FORBIDDEN], "access denied"),
     ],
 )
 def test_forbidden_is_retried_only_while_the_api_server_starts(
@@ -152,5 +152,5 @@ def test_forbidden_is_retried_only_while_the_api_server_starts(
 
 def test_api_server_not_ready_within_timeout_is_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
     client = scripted(monkeypatch, [FORBIDDEN, UNREADY], retry_for=0)
-    with pytest.raises(kube.UnreachableError, match="is not ready"):
+    with pytest.raises(kube.UnreachableError, match="is starting and not ready"):
         client.request("GET", "/")

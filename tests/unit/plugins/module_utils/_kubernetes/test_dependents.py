@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import dependents as kube_held
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import dependents
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import Key
 
 Object = dict[str, Any]
@@ -20,7 +20,7 @@ WIDGETS["apiVersion"] = "apiextensions.k8s.io/v1"
 QUOTA = Key("", "ResourceQuota", "shop", "quota")
 
 
-def held(kind: str, name: str, owner: str = "", version: str = "v1") -> Object:
+def contained(kind: str, name: str, owner: str = "", version: str = "v1") -> Object:
     owners = {"ownerReferences": [{"uid": owner}]} if owner else {}
     return {"apiVersion": version, "kind": kind, "metadata": {"namespace": "shop", "name": name, "uid": name, **owners}}
 
@@ -28,49 +28,61 @@ def held(kind: str, name: str, owner: str = "", version: str = "v1") -> Object:
 @pytest.mark.parametrize(
     ("found", "lost"),
     [
-        pytest.param([held("ResourceQuota", "quota")], [], id="declared object"),
+        pytest.param([contained("ResourceQuota", "quota")], [], id="declared object"),
         pytest.param(
-            [held("ResourceQuota", "theirs")], ["ResourceQuota shop/theirs"], id="foreign object of a declared kind"
+            [contained("ResourceQuota", "theirs")],
+            ["ResourceQuota shop/theirs"],
+            id="foreign object of a declared kind",
         ),
         pytest.param(
-            [held("ConfigMap", "kube-root-ca.crt"), held("ServiceAccount", "default")], [], id="namespace defaults"
+            [contained("ConfigMap", "kube-root-ca.crt"), contained("ServiceAccount", "default")],
+            [],
+            id="namespace defaults",
         ),
-        pytest.param([held("Event", "x"), held("Lease", "x"), held("Endpoints", "x")], [], id="transient objects"),
+        pytest.param(
+            [contained("Event", "x"), contained("Lease", "x"), contained("Endpoints", "x")], [], id="transient objects"
+        ),
         pytest.param(
             [
-                held("Deployment", "web", version="apps/v1"),
-                held("ReplicaSet", "web-1", "web"),
-                held("Pod", "p", "web-1"),
+                contained("Deployment", "web", version="apps/v1"),
+                contained("ReplicaSet", "web-1", "web"),
+                contained("Pod", "p", "web-1"),
             ],
             ["Deployment.apps shop/web"],
             id="dependents count as their owner",
         ),
-        pytest.param([held("Secret", "s", "far-away")], ["Secret shop/s"], id="owner is elsewhere"),
+        pytest.param([contained("Secret", "s", "far-away")], ["Secret shop/s"], id="owner is elsewhere"),
         pytest.param(
             [{"apiVersion": "x/v1", "kind": "Sum", "metadata": {"name": "x"}}], [], id="object that is not persisted"
         ),
     ],
 )
 def test_only_foreign_objects_count_as_data_loss(found: list[Object], lost: list[str]) -> None:
-    assert [str(key) for key in kube_held.unmanaged_objects(found, {QUOTA})] == lost
+    assert [str(key) for key in dependents.unmanaged_objects(found, {QUOTA})] == lost
 
 
 @pytest.mark.parametrize(
     ("live", "lost", "unavailable_apis", "name", "description"),
     [
         (SHOP, 0, [], "", ""),
-        (SHOP, 1, [], "namespace/shop", "holds 1 object of others (Pod shop/0)"),
-        (SHOP, 7, [], "namespace/shop", "holds 7 objects of others (Pod shop/0, Pod shop/1, Pod shop/2, Pod shop/3, "),
-        (SHOP, 0, ["x/v1"], "namespace/shop", "may hold objects of x/v1, which nobody serves at the moment"),
+        (SHOP, 1, [], "namespace/shop", "contains 1 unmanaged object (Pod shop/0)"),
+        (
+            SHOP,
+            7,
+            [],
+            "namespace/shop",
+            "contains 7 unmanaged objects (Pod shop/0, Pod shop/1, Pod shop/2, Pod shop/3, ",
+        ),
+        (SHOP, 0, ["x/v1"], "namespace/shop", "may contain objects of x/v1, whose API is currently unavailable"),
         (WIDGETS, 0, ["x/v1"], "", ""),
         ({**SHOP, "apiVersion": "x.test/v1"}, 0, [], "", ""),
-        (WIDGETS, 1, [], "definition/widgets.test", "holds 1 object of others"),
+        (WIDGETS, 1, [], "definition/widgets.test", "contains 1 unmanaged object"),
     ],
 )
 def test_data_loss_has_a_confirmation_name_and_a_description(
     live: Object, lost: int, unavailable_apis: list[str], name: str, description: str
 ) -> None:
-    loss = kube_held.describe_loss(
+    loss = dependents.describe_loss(
         live, [Key("", "Pod", "shop", str(number)) for number in range(lost)], unavailable_apis
     )
     assert (loss.name if loss else "") == name
@@ -83,9 +95,9 @@ def test_persistent_volume_is_in_use_only_while_bound(phase: str, lost: list[str
     live = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "a-1"}, "spec": {"claimRef": claim}}
     live["status"] = {"phase": phase}
     client = kube.Client(kube.Access("https://127.0.0.1:1", ""))  # never called
-    found = kube_held.unmanaged_objects(kube_held.contents(client, live, []), ())
+    found = dependents.unmanaged_objects(dependents.contents(client, live, []), ())
     assert [str(key) for key in found] == lost
-    assert kube_held.confirmation_name(live) == "volume/a-1"
+    assert dependents.confirmation_name(live) == "volume/a-1"
 
 
 @pytest.mark.parametrize(
@@ -99,4 +111,4 @@ def test_persistent_volume_is_in_use_only_while_bound(phase: str, lost: list[str
     ],
 )
 def test_kept_namespace_keeps_the_objects_inside_it(key: Key, stays: bool) -> None:
-    assert kube_held.is_kept(key, {Key("", "Namespace", "", "shop")}) is stays
+    assert dependents.is_kept(key, {Key("", "Namespace", "", "shop")}) is stays

@@ -47,29 +47,29 @@ def test_drain_skips_daemonset_mirror_and_completed_pods(live_pod: dict[str, Any
         (
             pod(),
             [budget("keep", {"matchLabels": {"app": "web"}})],
-            "shop/web-1 is held by PodDisruptionBudget keep: 2 pods are healthy, 2 have to be",
+            "shop/web-1 is blocked by PodDisruptionBudget keep: 2 pods are healthy, 2 are required",
         ),
-        (pod(), [budget("keep", {"matchLabels": {"app": "web"}}, allowed=1)], "shop/web-1 is still there"),
-        (pod(), [budget("keep", {"matchLabels": {"app": "web"}}, namespace="bank")], "shop/web-1 is still there"),
+        (pod(), [budget("keep", {"matchLabels": {"app": "web"}}, allowed=1)], "shop/web-1 is still on the node"),
+        (pod(), [budget("keep", {"matchLabels": {"app": "web"}}, namespace="bank")], "shop/web-1 is still on the node"),
         (
             pod(),
             [budget("one", {}), budget("two", {"matchExpressions": [{"key": "app", "operator": "Exists"}]})],
-            "shop/web-1 can't be evicted: 2 PodDisruptionBudgets select it (one, two), one may",
+            "shop/web-1 cannot be evicted: 2 PodDisruptionBudgets select it (one, two), but only one may",
         ),
         (
             pod(),
             [budget("not", {"matchExpressions": [{"key": "app", "operator": "NotIn", "values": ["web"]}]})],
-            "shop/web-1 is still there",
+            "shop/web-1 is still on the node",
         ),
         (
             pod(deletionTimestamp="2026-11-22T08:00:00Z", finalizers=["example.org/wait"]),
             [],
-            "shop/web-1 was evicted and has not ended; finalizers: example.org/wait",
+            "shop/web-1 is still terminating; finalizers: example.org/wait",
         ),
         (
             pod(owner=""),
             [],
-            "shop/web-1 belongs to no controller, so nobody would start it elsewhere; delete it by hand",
+            "shop/web-1 has no controller, so it would not be recreated elsewhere; delete it manually",
         ),
     ],
 )

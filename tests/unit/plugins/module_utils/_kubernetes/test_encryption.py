@@ -69,11 +69,11 @@ class PagedEtcd:
 
     def __init__(self, values: Mapping[bytes, bytes]) -> None:
         self.values = dict(sorted(values.items()))
-        self.asked = 0
+        self.requests = 0
 
     def post(self, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
         assert path == "kv/range"
-        self.asked += 1
+        self.requests += 1
         start, end = base64.b64decode(body["key"]), base64.b64decode(body["range_end"])
         found = [(key, value) for key, value in self.values.items() if start <= key < end]
         kvs = [
@@ -88,4 +88,4 @@ def test_only_secrets_are_counted_by_key_across_pages() -> None:
     values |= {b"/registry/secretsx/a": b"", b"/registry/configmaps/a": b"", b"/registry/secrets/b/0": b"k8s\x00"}
     etcd = PagedEtcd(values)
     assert encryption.count_by_key(encryption.stored_secrets(etcd)) == {"key-1a": 5, "": 1}
-    assert etcd.asked == 3
+    assert etcd.requests == 3

@@ -15,7 +15,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guar
 
 MEMBERS = [Member(name, name, (f"https://{name}:2380",), (f"https://{name}:2379",)) for name in "abc"]
 HEALTHY = Etcd(MEMBERS, {name: Status(name, name, "a", "3.6.8", 1, 1, 1, False) for name in "abc"})
-DOWN = replace(HEALTHY, answers={**HEALTHY.answers, "c": "no answer"})
+DOWN = replace(HEALTHY, answers={**HEALTHY.answers, "c": "no response"})
 
 
 @pytest.mark.parametrize(
@@ -23,17 +23,18 @@ DOWN = replace(HEALTHY, answers={**HEALTHY.answers, "c": "no answer"})
     [
         pytest.param(HEALTHY, {}, "a", [], id="all healthy"),
         pytest.param(
-            HEALTHY, {"b": "closed"}, "a", ["the API server of b is not ready: closed"],
+            HEALTHY, {"b": "closed"}, "a", ["the API server on b is not ready: closed"],
             id="another API server is not ready",
         ),
         pytest.param(HEALTHY, {"b": "status 500"}, "b", [], id="its own API server needs the repair"),
         pytest.param(HEALTHY, {"a": "x", "b": "x", "c": "x"}, "b", [], id="no API server is ready, one goes first"),
         pytest.param(
-            DOWN, {"b": "x"}, "b", ["c is down: no answer", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            DOWN, {"b": "x"}, "b",
+            ["c is down: no response", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="etcd would lose quorum, regardless of the API server",
         ),
         pytest.param(DOWN, {"c": "x"}, "c", [], id="its etcd member and API server are both down"),
-        pytest.param(HEALTHY, {"new": "no answer"}, "a", [], id="a host that has not joined yet"),
+        pytest.param(HEALTHY, {"new": "no response"}, "a", [], id="a host that has not joined yet"),
     ],
 )  # fmt: skip
 def test_guard_lists_reasons_not_to_stop_a_control_plane_node(

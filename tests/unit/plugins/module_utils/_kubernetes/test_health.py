@@ -13,12 +13,14 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import health
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.health import ProbeResults
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serving import ProbeResults as Look
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serving import (
+    ProbeResults as KubeletResults,
+)
 
 
 def node(name: str, unschedulable: bool = False, **conditions: str) -> dict[str, Any]:
     reported = {"Ready": "True", "DiskPressure": "False", **conditions}
-    listed = [{"type": kind, "status": status, "message": f"{kind} it is"} for kind, status in reported.items()]
+    listed = [{"type": kind, "status": status, "message": f"{kind} message"} for kind, status in reported.items()]
     return {
         "metadata": {"name": name},
         "spec": {"unschedulable": True} if unschedulable else {},
@@ -42,24 +44,30 @@ def test_healthy_cluster_has_no_problems() -> None:
     ("reading", "problem"),
     [
         (replace(HEALTHY, nodes=[node("n1")]), "n2 is not in the cluster"),
-        (replace(HEALTHY, nodes=[*HEALTHY.nodes, node("n3")]), "n3 is in the cluster, and nobody declared it"),
-        (replace(HEALTHY, nodes=[node("n1", Ready="Unknown"), node("n2")]), "n1 is not ready: Ready it is"),
-        (replace(HEALTHY, nodes=[{"metadata": {"name": "n1"}}, node("n2")]), "n1 is not ready: it has not said why"),
+        (replace(HEALTHY, nodes=[*HEALTHY.nodes, node("n3")]), "n3 is in the cluster but not in the inventory"),
+        (replace(HEALTHY, nodes=[node("n1", Ready="Unknown"), node("n2")]), "n1 is not ready: Ready message"),
+        (replace(HEALTHY, nodes=[{"metadata": {"name": "n1"}}, node("n2")]), "n1 is not ready: no reason reported"),
         (
             replace(HEALTHY, nodes=[node("n1", DiskPressure="True"), node("n2")]),
-            "n1 has DiskPressure: DiskPressure it is",
+            "n1 has DiskPressure: DiskPressure message",
         ),
-        (replace(HEALTHY, nodes=[node("n1", unschedulable=True), node("n2")]), "n1 takes no new pods: it is cordoned"),
-        (replace(HEALTHY, serving=Look(lacking={"n1": "x"})), "n1: its kubelet has no certificate: x"),
-        (replace(HEALTHY, serving=Look(silent={"n1": "x"})), "n1: its kubelet does not answer: x"),
-        (replace(HEALTHY, waiting=["n1"]), "n1 waits for its certificate's approval"),
-        (replace(HEALTHY, undecided={"csr-1": "x"}), "the request csr-1 is undecided: x"),
+        (
+            replace(HEALTHY, nodes=[node("n1", unschedulable=True), node("n2")]),
+            "n1 is cordoned and accepts no new pods",
+        ),
+        (
+            replace(HEALTHY, serving=KubeletResults(untrusted={"n1": "x"})),
+            "n1: the kubelet has no valid certificate: x",
+        ),
+        (replace(HEALTHY, serving=KubeletResults(unreachable={"n1": "x"})), "n1: the kubelet does not respond: x"),
+        (replace(HEALTHY, waiting=["n1"]), "n1 is waiting for its CSR to be approved"),
+        (replace(HEALTHY, pending={"csr-1": "x"}), "CSR csr-1 is pending: x"),
         (replace(HEALTHY, servers={"https://10.0.1.11:6443": "x"}), "https://10.0.1.11:6443 is not ready: x"),
         (
             replace(HEALTHY, names={"10.96.0.10": "timed out"}),
-            "the name server at 10.96.0.10 does not answer: timed out",
+            "DNS lookup at 10.96.0.10 failed: timed out",
         ),
-        (replace(HEALTHY, metrics="x"), "there are no metrics: x"),
+        (replace(HEALTHY, metrics="x"), "metrics are unavailable: x"),
         (replace(HEALTHY, metrics=["n1"]), "n2 has no metrics"),
     ],
 )
@@ -87,12 +95,12 @@ def header(number: int = 7, flags: int = 0x8180, answers: int = 1) -> bytes:
     ("response", "reported"),
     [
         (header(), ""),
-        (header(number=8), "its answer is to something else"),
-        (header(flags=0x0100), "its answer is to something else"),
-        (header(flags=0x8183), "it says that there is no such name"),
-        (header(flags=0x8182), "it says error 2"),
-        (header(answers=0), "it knows no address"),
-        (b"\0\7", "its answer is cut off"),
+        (header(number=8), "the response does not match the query"),
+        (header(flags=0x0100), "the response does not match the query"),
+        (header(flags=0x8183), "the server returned NXDOMAIN (no such name)"),
+        (header(flags=0x8182), "the server returned error 2"),
+        (header(answers=0), "the response contains no address"),
+        (b"\0\7", "the response is truncated"),
     ],
 )
 def test_dns_response_errors_are_described(response: bytes, reported: str) -> None:

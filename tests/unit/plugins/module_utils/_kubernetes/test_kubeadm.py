@@ -27,10 +27,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
         (kubernetes_kubeadm.HostState(joined=True), False, "member"),
         (kubernetes_kubeadm.HostState(joined=False), True, "joinable"),
         (kubernetes_kubeadm.HostState(joined=False), False, "unformed"),
-        (kubernetes_kubeadm.HostState(joined=True, begun="join"), True, "joinable"),
-        (kubernetes_kubeadm.HostState(joined=True, begun="init"), True, "founding"),
-        (kubernetes_kubeadm.HostState(joined=False, begun="init"), False, "founding"),
-        (kubernetes_kubeadm.HostState(joined=True, begun="restore"), False, "unformed"),
+        (kubernetes_kubeadm.HostState(joined=True, unfinished="join"), True, "joinable"),
+        (kubernetes_kubeadm.HostState(joined=True, unfinished="init"), True, "founding"),
+        (kubernetes_kubeadm.HostState(joined=False, unfinished="init"), False, "founding"),
+        (kubernetes_kubeadm.HostState(joined=True, unfinished="restore"), False, "unformed"),
     ],
 )
 def test_membership_state_follows_from_host_and_cluster(
@@ -96,7 +96,7 @@ def test_new_member_accepts_nonempty_directory_but_not_old_etcd_data(tmp_path: P
     assert kubernetes_kubeadm.check_data_dir(config) == "DirAvailable-" + str(tmp_path).replace("/", "-")
     assert kubernetes_kubeadm.check_data_dir("") == ""
     (tmp_path / "member").mkdir()
-    with pytest.raises(Failed, match="has the data of an earlier member of etcd"):
+    with pytest.raises(Failed, match="contains data of a previous etcd member"):
         kubernetes_kubeadm.check_data_dir(config)
 
 
@@ -135,7 +135,7 @@ def test_image_tag_is_read_from_the_manifest() -> None:
 def test_joining_node_must_match_the_cluster_version() -> None:
     member.check_version("v1.36.3", "v1.36.3")
     member.check_version("v1.36.3", "")
-    with pytest.raises(Failed, match=r"kubelet v1\.36\.3, and the cluster has v1\.35\.4\. Upgrade the cluster first"):
+    with pytest.raises(Failed, match=r"kubelet v1\.36\.3, but the cluster runs v1\.35\.4\. Upgrade the cluster first"):
         member.check_version("v1.36.3", "v1.35.4")
 
 
@@ -212,7 +212,7 @@ def pod(ready: str, content: str = "") -> dict[str, object]:
         (None, "the kubelet has not started it"),
         (pod("True"), ""),
         (pod("False", "containers with unready status"), "containers with unready status"),
-        (pod("False"), "it has not said why"),
+        (pod("False"), "no reason reported"),
     ],
 )
 def test_static_pod_reports_why_it_is_not_ready(found: dict[str, object] | None, reason: str) -> None:
@@ -351,7 +351,7 @@ def test_api_server_stops_before_etcd_and_keeps_its_manifest(tmp_path: Path, mon
     assert not list(machine.aside.iterdir())
 
 
-FLAG, REASON = "oidc-issuer-url", "kube-apiserver does not serve"
+FLAG, REASON = "oidc-issuer-url", "kube-apiserver is not ready"
 
 
 def fail_api_server(machine: Machine, monkeypatch: pytest.MonkeyPatch, text: str) -> None:
@@ -370,7 +370,10 @@ def test_manifests_are_rolled_back_when_a_pod_is_not_ready(tmp_path: Path, monke
     fail_api_server(machine, monkeypatch, FLAG)
     before = static.current_manifests()
     new = {"etcd": "    image: etcd:2\n", "kube-apiserver": f"--{FLAG}", "kube-scheduler": "new"}
-    with pytest.raises(static.RolledBackError, match=f"(?s){REASON}.*are back, and serve"), static.restarting():
+    with (
+        pytest.raises(static.RolledBackError, match=f"(?s){REASON}.*Rolled back to the previous manifests, now ready"),
+        static.restarting(),
+    ):
         static.Pods(machine, "a").restart_or_roll_back(new, 5)
     assert static.current_manifests() == {**before, "etcd": new["etcd"]}, "an etcd version change can't be rolled back"
     assert static.read_restart_state() == "", "the restart was not interrupted"
@@ -379,7 +382,9 @@ def test_manifests_are_rolled_back_when_a_pod_is_not_ready(tmp_path: Path, monke
 def test_failed_rollback_reports_both_errors(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     machine = Machine(tmp_path, monkeypatch)
     fail_api_server(machine, monkeypatch, "")
-    with pytest.raises(Failed, match=f"(?s){REASON}.*With the manifests of before: {REASON}") as failed:
+    with pytest.raises(
+        Failed, match=f"(?s){REASON}.*The rollback to the previous manifests also failed: {REASON}"
+    ) as failed:
         static.Pods(machine, "a").restart_or_roll_back({"kube-apiserver": "new"}, 5)
     assert not isinstance(failed.value, static.RolledBackError)
     assert static.current_manifests()["kube-apiserver"] == "old kube-apiserver"
@@ -389,7 +394,7 @@ class UnreachableApi:
     """A cluster in which no API server responds."""
 
     def get(self, _path: str) -> dict[str, object]:
-        raise UnreachableError("no answer")
+        raise UnreachableError("no response")
 
 
 def test_cluster_version_is_empty_when_no_api_server_responds() -> None:
@@ -406,5 +411,5 @@ def test_pod_restart_in_progress_is_distinguished_from_interrupted(
         assert static.read_restart_state() == static.BUSY
     assert static.read_restart_state() == ""
     with pytest.raises(Failed), static.restarting():
-        raise Failed("a pod does not serve")
+        raise Failed("a pod is not ready")
     assert static.read_restart_state() == static.INTERRUPTED

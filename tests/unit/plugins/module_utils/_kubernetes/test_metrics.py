@@ -68,4 +68,4 @@ def test_node_is_reported_not_ready_when_the_api_is_unreachable(
     assert metrics.main("n1", "kubelet.conf") == 0
     output = capsys.readouterr()
     assert "holdfast_kubernetes_node_ready 0\n" in output.out
-    assert output.err == "the API does not tell of n1: refused\n"
+    assert output.err == "cannot query the API for node n1: refused\n"

@@ -29,13 +29,13 @@ def node(*taints: dict[str, str], ours: list[list[str]] | None = None) -> dict[s
 @pytest.mark.parametrize(
     ("declaration", "reason"),
     [
-        ({"label": {}}, r"nodes\.n\.label: is unknown; known: labels, annotations, taints"),
-        ({"labels": {"ssd": True}}, r"nodes\.n\.labels\.ssd: is True, it has to be a text"),
+        ({"label": {}}, r"nodes\.n\.label: is unknown; valid keys: labels, annotations, taints"),
+        ({"labels": {"ssd": True}}, r"nodes\.n\.labels\.ssd: is True, but must be a string"),
         ({"annotations": {"a": 1}}, r"nodes\.n\.annotations\.a: is 1"),
         ({"taints": [{"effect": "NoSchedule"}]}, r"nodes\.n\.taints\[0\]\.key: is missing"),
         (
             {"taints": [{"key": "a", "effect": "Never"}]},
-            r"nodes\.n\.taints\[0\]\.effect: is 'Never'; one of NoSchedule",
+            r"nodes\.n\.taints\[0\]\.effect: is 'Never'; use one of NoSchedule",
         ),
         ({"taints": [{"key": "a", "value": 1, "effect": "NoExecute"}]}, r"nodes\.n\.taints\[0\]\.value: is 1"),
         ({"taints": [DATA, EDGE]}, r"nodes\.n\.taints\[1\]: dedicated with NoSchedule is declared twice"),

@@ -37,7 +37,7 @@ class Member:
 
     def status(self) -> Any:
         if self.leader is None:
-            raise Failed("no answer")
+            raise Failed("no response")
         return SimpleNamespace(leader=self.leader)
 
 
@@ -45,10 +45,10 @@ class Member:
     ("own_leader", "peers", "reason"),
     [
         pytest.param("0", [None, None], "", id="the other members are lost"),
-        pytest.param("7", ["7", None], "its quorum is not lost", id="quorum is intact"),
-        pytest.param("0", ["0", None], "etcd on b still answers", id="another survivor could also recover"),
+        pytest.param("7", ["7", None], "it has not lost quorum", id="quorum is intact"),
+        pytest.param("0", ["0", None], "the etcd member on b still responds", id="another survivor could also recover"),
         pytest.param(None, [None, None], "", id="kubelet waits for the API and has not started etcd"),
-        pytest.param(None, ["0", None], "etcd on b still answers", id="only another member responds"),
+        pytest.param(None, ["0", None], "the etcd member on b still responds", id="only another member responds"),
     ],
 )
 def test_only_the_sole_surviving_member_may_force_a_new_cluster(

@@ -13,7 +13,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import serving
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.serving import ProbeResults
 
-NO_CERTIFICATE = ProbeResults(lacking={"n1": "it has none yet"})
+NO_CERTIFICATE = ProbeResults(untrusted={"n1": "no certificate has been issued yet"})
 
 
 class FakeTime:
@@ -40,7 +40,7 @@ def no_pending_csrs(_method: str, _path: str, _body: Any) -> dict[str, Any]:
         pytest.param([ProbeResults()], False, 0, id="all kubelets have a certificate"),
         pytest.param([NO_CERTIFICATE, NO_CERTIFICATE, ProbeResults()], False, 2, id="issued after two seconds"),
         pytest.param([NO_CERTIFICATE] * 100, False, 60, id="never issued"),
-        pytest.param([ProbeResults(silent={"n1": "refused"})], False, 0, id="a kubelet is down"),
+        pytest.param([ProbeResults(unreachable={"n1": "refused"})], False, 0, id="a kubelet is down"),
         pytest.param([NO_CERTIFICATE], True, 0, id="check mode"),
     ],
 )
@@ -48,9 +48,9 @@ def test_wait_lasts_only_while_a_reachable_kubelet_lacks_a_certificate(
     readings: list[ProbeResults], check: bool, waited: float
 ) -> None:
     time, following = FakeTime(), iter(readings)
-    settled = serving.approve_and_wait(no_pending_csrs, lambda: next(following), {}, 60, check=check, clock=time.clock)
+    result = serving.approve_and_wait(no_pending_csrs, lambda: next(following), {}, 60, check=check, clock=time.clock)
     assert time.passed == waited
-    assert settled.look == readings[min(len(readings) - 1, int(waited))]
+    assert result.probes == readings[min(len(readings) - 1, int(waited))]
 
 
 @pytest.mark.parametrize(

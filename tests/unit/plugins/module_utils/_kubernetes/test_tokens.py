@@ -35,7 +35,7 @@ def test_key_id_is_the_hash_of_the_der_encoding() -> None:
 
 
 def test_key_that_is_not_pem_is_refused() -> None:
-    with pytest.raises(Failed, match="has to be PEM"):
+    with pytest.raises(Failed, match="must be in PEM format"):
         tokens.key_id("none")
 
 
@@ -77,8 +77,8 @@ def fake_clock() -> Clock:
 @pytest.mark.parametrize(
     ("key", "age", "reason"),
     [
-        ("old", 500, "pods one have tokens that the old key signed"),
-        ("new", 10, "programs may not have read"),
+        ("old", 500, "pods one still have tokens signed by the old key"),
+        ("new", 10, "applications may not have read"),
         ("new", 500, ""),
     ],
 )

@@ -43,7 +43,7 @@ def leaf(issuer: str, file: Path) -> Path:
 
 def test_first_ca_in_the_bundle_is_the_signer() -> None:
     assert trust.signing_ca(NEW_CA + OLD_CA) == NEW_CA
-    with pytest.raises(Failed, match="has to be PEM"):
+    with pytest.raises(Failed, match="must be in PEM format"):
         trust.signing_ca("")
 
 
@@ -139,7 +139,7 @@ def test_interrupted_kubelet_certificate_renewal_resumes(kubelet: Kubelet) -> No
     both = NEW_CA + OLD_CA
     kubelet.paths["CA"].write_text(both)
     kubelet.paths["KUBELET"].write_text(kubeconfig(both))
-    with pytest.raises(Failed, match="no certificate of the authority that signs"):
+    with pytest.raises(Failed, match="no certificate from the signing CA"):
         trust.reconcile_kubelet(both, 0, check=False)
     kubelet.paths["CLIENT"].unlink()
     kubelet.signs = NEW

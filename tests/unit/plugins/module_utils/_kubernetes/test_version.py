@@ -28,7 +28,7 @@ def test_version_is_parsed_into_major_minor_and_patch(version: str, numbers: tup
 
 
 def test_invalid_version_is_named_in_the_error() -> None:
-    with pytest.raises(Failed, match=r"version 'latest' is none; such as v1\.36\.3 would be"):
+    with pytest.raises(Failed, match=r"'latest' is not a valid version; expected a version such as v1\.36\.3"):
         parse("latest")
 
 
@@ -39,15 +39,15 @@ def test_invalid_version_is_named_in_the_error() -> None:
         ({"a": "v1.36.1"}, {"n": "v1.33.0"}, ""),
         ({"a": "v1.36.3", "b": "v1.35.4"}, {}, ""),
         ({"a": "v1.36.3"}, {"n": "v1.36.3"}, ""),
-        ({"a": "v1.34.9"}, {}, "a has v1.34.9, one minor version is the most at a time: v1.35 comes before v1.36.3"),
-        ({"a": "v1.36.4"}, {}, "a has v1.36.4, and Kubernetes never goes back: the lock file has v1.36.3"),
-        ({"a": ""}, {}, "a does not answer"),
+        ({"a": "v1.34.9"}, {}, "a runs v1.34.9, and minor versions cannot be skipped: upgrade to v1.35 before v1.36.3"),
+        ({"a": "v1.36.4"}, {}, "a runs v1.36.4, and Kubernetes cannot be downgraded: the lock file has v1.36.3"),
+        ({"a": ""}, {}, "a does not respond"),
         (
             {"a": "v1.35.4"},
             {"n": "v1.32.9"},
-            "the kubelet of n has v1.32.9, more than 3 minor versions before v1.36.3: upgrade that node first",
+            "the kubelet on n runs v1.32.9, more than 3 minor versions behind v1.36.3: upgrade that node first",
         ),
-        ({"a": "v1.36.3"}, {"n": "v1.37.0"}, "the kubelet of n has v1.37.0, and must not be newer than an API server"),
+        ({"a": "v1.36.3"}, {"n": "v1.37.0"}, "the kubelet on n runs v1.37.0, and must not be newer than an API server"),
     ],
 )
 def test_upgrade_is_checked_against_the_version_skew_policy(

@@ -103,29 +103,32 @@ def test_access_generates_role_bindings_and_cluster_role_bindings() -> None:
 @pytest.mark.parametrize(
     ("declared", "problem"),
     [
-        ({"service_network": "10.96.0.0/29"}, 'service_network ("10.96.0.0/29"): no network that can be used'),
-        ({"service_network": "x"}, 'service_network ("x"): no network'),
-        ({"pools": {"dtaa": {}}}, "pools.dtaa: no node is in it; did you mean 'data'?"),
-        ({"nodes": {"db-b2": {}}}, "nodes.db-b2: no node is it; did you mean 'db-b1'?"),
+        ({"service_network": "10.96.0.0/29"}, 'service_network ("10.96.0.0/29"): not a usable network'),
+        ({"service_network": "x"}, 'service_network ("x"): not a usable network'),
+        ({"pools": {"dtaa": {}}}, "pools.dtaa: no such node pool; did you mean 'data'?"),
+        ({"nodes": {"db-b2": {}}}, "nodes.db-b2: no such node; did you mean 'db-b1'?"),
         ({"pools": {"data": {"label": {}}}}, "pools.data.label ({}): unknown key; did you mean 'labels'?"),
         ({"pools": {"data": {"labels": {"ssd": True}}}}, "labels.ssd (true): YAML reads yes and on as true"),
         (
             {"pools": {"data": {"labels": {"topology.kubernetes.io/zone": "x"}}}},
-            "labels.topology.kubernetes.io/zone: the site says this",
+            "labels.topology.kubernetes.io/zone: the site sets this label",
         ),
-        ({"nodes": {"db-b1": {"taints": [{"key": "a"}]}}}, "taints[0].effect: missing; give NoSchedule, Prefer"),
+        ({"nodes": {"db-b1": {"taints": [{"key": "a"}]}}}, "taints[0].effect: missing; specify NoSchedule, Prefer"),
         ({"nodes": {"db-b1": {"taints": [{"key": "a", "effect": "x"}]}}}, "not one of the possible values"),
         ({"access": {"view": "developers"}}, 'access.view ("developers"): must be a list; a list of groups'),
         ({"namespaces": {"Shop": {}}}, "namespaces.Shop: not a valid name; a DNS label"),
         ({"namespaces": {"shop": {"qota": {}}}}, "namespaces.shop.qota ({}): unknown key; did you mean 'quota'?"),
         ({"namespaces": {"shop": {"pod_security": {"enforce": "strict"}}}}, "not one of the possible values"),
-        ({"namespaces": {"shop": {"autoscalers": {"web": {}}}}}, "autoscalers.web.maxReplicas: missing; give how many"),
-        ({"namespaces": {"shop": {"allow": {"web": {}}}}}, "allow.web.podSelector: missing; give the pods"),
+        (
+            {"namespaces": {"shop": {"autoscalers": {"web": {}}}}},
+            "autoscalers.web.maxReplicas: missing; specify the maximum",
+        ),
+        ({"namespaces": {"shop": {"allow": {"web": {}}}}}, "allow.web.podSelector: missing; specify the pods"),
         ({"priority_classes": {"x": {}}}, "priority_classes.x.value: missing"),
-        ({"priority_classes": {"x": {"value": 2000000000}}}, "a whole number up to 1000000000"),
+        ({"priority_classes": {"x": {"value": 2000000000}}}, "an integer up to 1000000000"),
         (
             {"storage_classes": {"a": {"default": True}, "b": {"default": True}}},
-            'storage_classes (["a", "b"]): several are the default one',
+            'storage_classes (["a", "b"]): more than one default class',
         ),
         (
             {"local_volumes": [{"node": "app-a2", "path": "/srv/1", "size": "1Gi", "class": "fast"}]},
@@ -133,11 +136,11 @@ def test_access_generates_role_bindings_and_cluster_role_bindings() -> None:
         ),
         (
             {"local_volumes": [{"node": "app-a1", "path": "/srv/1", "size": "1Gi", "class": "slow"}]},
-            'local_volumes[0].class ("slow"): no class of local volumes; of local volumes: fast',
+            'local_volumes[0].class ("slow"): not a local volume class; local volume classes: fast',
         ),
         (
             {"local_volumes": [{"node": "app-a1", "path": "/srv/1", "size": "1Gi", "class": "fast"}] * 2},
-            'local_volumes[1].path ("/srv/1"): the node has this one already',
+            'local_volumes[1].path ("/srv/1"): duplicate path on this node',
         ),
         (
             {"local_volumes": [{"node": "app-a1", "path": "srv/", "size": 1, "class": "fast"}]},
