@@ -13,6 +13,7 @@ from types import ModuleType
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss
 from tests import roles
 
 SCRIPT = "backup_store/files/usr/local/lib/holdfast/backup-store"
@@ -35,10 +36,10 @@ def script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
 @pytest.fixture
 def image(script: ModuleType, tmp_path: Path) -> Path:
     """An account's image that contains a backup."""
-    path, backup = tmp_path / "backup-etcd.img", tmp_path / "copy"
+    path, backup = tmp_path / "backup-etcd.img", tmp_path / "backup"
     script.make_image(path, GIGABYTE, reserve=False)
     backup.write_text("all data of a service\n")
-    script.run("debugfs", "-w", "-R", f"write {backup} copy", str(path))
+    script.run("debugfs", "-w", "-R", f"write {backup} backup", str(path))
     return path
 
 
@@ -69,33 +70,44 @@ def corrupt_free_block_count(image: Path) -> None:
 @pytest.mark.parametrize("damage", [no_damage, zero_first_block, zero_magic_number, corrupt_free_block_count])
 def test_image_repair_preserves_backups(script: ModuleType, image: Path, damage: Callable[[Path], None]) -> None:
     damage(image)
-    assert script.mend(image) == ""
-    assert script.run("debugfs", "-R", "cat copy", str(image)) == "all data of a service\n"
-    assert script.extent(str(image)) == GIGABYTE
+    assert script.repair(image) == ""
+    assert script.run("debugfs", "-R", "cat backup", str(image)) == "all data of a service\n"
+    assert script.file_system_size(str(image)) == GIGABYTE
 
 
 def test_unrepairable_image_is_moved_aside_only_when_confirmed_by_name(script: ModuleType, image: Path) -> None:
     overwrite(image, 0, 200 << 20)
-    assert "e2fsck -p" in script.mend(image)
+    assert "e2fsck -p" in script.repair(image)
     declared = {"quotas": {"backup-etcd": "1G"}}
     other = [f"image/{os.uname().nodename}/backup-redis", "image/another-host/backup-etcd"]
-    assert list(script.give_up(declared, other)) == []
+    assert list(script.move_aside(declared, other)) == []
     assert image.exists()
-    (message,) = script.give_up(declared, [script.name_of("backup-etcd")])
+    (message,) = script.move_aside(declared, [script.data_loss_name("backup-etcd")])
     assert not image.exists()
     (aside,) = image.parent.glob("backup-etcd.img.*")
     assert aside.name in message
 
 
+def test_unrepairable_image_is_reported_with_the_standard_data_loss_message(
+    script: ModuleType, image: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    overwrite(image, 0, 200 << 20)
+    monkeypatch.setattr(script, "make_user", lambda _: None)
+    with pytest.raises(OSError, match="contains the backups and is corrupt") as raised:
+        script.prepare_account("backup-etcd", GIGABYTE, reserve=False)
+    (advice,) = data_loss.unconfirmed([data_loss.Loss(script.data_loss_name("backup-etcd"), "")], [])
+    assert str(raised.value).endswith(advice)
+
+
 def test_healthy_image_is_not_moved_aside(script: ModuleType, image: Path) -> None:
-    assert list(script.give_up({"quotas": {"backup-etcd": "1G"}}, [script.name_of("backup-etcd")])) == []
+    assert list(script.move_aside({"quotas": {"backup-etcd": "1G"}}, [script.data_loss_name("backup-etcd")])) == []
     assert image.exists()
 
 
 def test_partially_created_image_is_recreated(script: ModuleType, tmp_path: Path) -> None:
     (tmp_path / "new.img.new").write_bytes(b"half of it")
     script.make_image(tmp_path / "new.img", GIGABYTE, reserve=False)
-    assert script.mend(tmp_path / "new.img") == ""
+    assert script.repair(tmp_path / "new.img") == ""
     assert not (tmp_path / "new.img.new").exists()
 
 
@@ -108,5 +120,5 @@ def test_human_readable_size_is_parsed(script: ModuleType, text: object, size: i
 
 @pytest.mark.parametrize("text", ["", "0", "much", "5 apples", "-1G"])
 def test_invalid_size_is_rejected(script: ModuleType, text: str) -> None:
-    with pytest.raises(ValueError, match="is no size"):
+    with pytest.raises(ValueError, match="is not a valid size"):
         script.size(text)
