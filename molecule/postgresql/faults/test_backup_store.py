@@ -12,7 +12,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from molecule.postgresql.tests.test_backup import PROGRAM, USER, as_postgres, leader, report, sftp
+from molecule.postgresql.tests.test_backup import USER, as_postgres, leader, report, sftp
 from tests.integration.conftest import ROOT, RunningLab
 from tests.waiting import eventually
 
@@ -65,7 +65,7 @@ def test_backup_goes_to_other_store_and_verify_reports_the_outage(lab: RunningLa
         before = labels(lab, OTHER)
         run = lab.play(BACKUP, "--tags", "postgresql")
         assert run.returncode == 0, run.stdout
-        assert "this store has no new copy: backup-a1" in " ".join((run.stdout + run.stderr).split())
+        assert "this store has no new backup: backup-a1" in " ".join((run.stdout + run.stderr).split())
         assert labels(lab, OTHER)[: len(before)] == before
         assert len(labels(lab, OTHER)) == len(before) + 1
         check = lab.play(VERIFY, "--tags", "postgresql")
@@ -85,6 +85,7 @@ def test_wal_queues_for_a_down_store_then_skips_it(lab: RunningLab) -> None:
     def last_archived() -> str:
         return str(report(lab)[OTHER]["archive"][0]["max"])
 
+    before = labels(lab, DOWN)
     with store_down(lab), wal_queue_limit(lab, host, 3 << 24):
         first = switch_wal(lab, host)
         eventually(
@@ -100,10 +101,10 @@ def test_wal_queues_for_a_down_store_then_skips_it(lab: RunningLab) -> None:
         assert list(json.loads(lab.run(host, f"cat {STATE}/missed.json"))) == [DOWN]
 
     check = lab.play(VERIFY, "--tags", "postgresql")
-    assert f"store {DOWN} misses WAL from" in check.stdout
+    assert f"store {DOWN} is missing WAL starting at" in check.stdout
     # The timer's next run backs up to that store, which makes it healthy again.
     lab.run(host, "systemctl start holdfast-postgresql-backup@due.service", timeout=300)
-    assert "every store" not in lab.run(host, f"runuser -u postgres -- {PROGRAM} report")
+    assert labels(lab, DOWN)[-1] not in before, "the store that missed WAL has a new backup"
     assert lab.run(host, f"cat {STATE}/missed.json").strip() == "{}"
     check = lab.play(VERIFY, "--tags", "postgresql")
     assert check.returncode == 0, check.stdout
@@ -134,11 +135,11 @@ def test_throughput_during_backups(lab: RunningLab) -> None:
         rates: dict[bool, list[float]] = {False: [], True: []}
         for backing_up in (False, True) * 3:
             if backing_up:
-                lab.run(host, f"systemd-run -q --unit=holdfast-test-copies bash -c '{backup_loop}'")
+                lab.run(host, f"systemd-run -q --unit=holdfast-test-backups bash -c '{backup_loop}'")
             output = as_postgres(lab, host, f"{PGBENCH} -n -c 4 -T 8 bench")
             rates[backing_up].append(float(re.search(r"tps = ([\d.]+)", output)[1]))
             if backing_up:
-                lab.run(host, "systemctl stop holdfast-test-copies")
+                lab.run(host, "systemctl stop holdfast-test-backups")
                 eventually(lambda: not is_backup_running(lab, host), 120, "the backup has finished")
         without, during = (sorted(rates[backing_up])[1] for backing_up in (False, True))
         print(f"\ntransactions/s: {rates[False]} without, {rates[True]} during backups; median {during / without:.0%}")
