@@ -20,8 +20,8 @@ description:
   - Preflight checks run before the server stops and report all problems at once, such as libraries missing from
     O(parameters), tablespaces, or too little disk space for the clone.
   - Server settings that are not in O(parameters) are carried over.
-  - On other hosts with an existing server, refuses to create a member until O(confirm_data_loss) names that server. The server
-    is then stopped, and its data is kept.
+  - On other hosts with an existing server, refuses to create a member until O(confirm_data_loss) names that server.
+    The server is then stopped, and its data is kept.
 extends_documentation_fragment:
   - holdfast.platform.guard
   - holdfast.platform.postgresql_recovery

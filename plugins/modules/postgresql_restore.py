@@ -155,18 +155,18 @@ def plan(module: AnsibleModule) -> dict[str, Any]:
     states = [rules.load_member_state(one) for one in params["inspections"]]
     leader = steps.running_leader(steps.cluster_members(params))
 
-    def build_plan(stock: choice.Catalog) -> rules.Operation:
+    def build_plan(catalog: choice.Catalog) -> rules.Operation:
         name = leader["name"] if leader else None
-        return rules.plan(states, list(params["guard"]["members"]), name, target, stock, label=params["set"])
+        return rules.plan(states, list(params["guard"]["members"]), name, target, catalog, label=params["set"])
 
     if rules.pending(states):
         operation = build_plan(choice.Catalog())
     else:
-        stock = server.read_catalog(steps.recovery_instance(params), target)
-        for one in stock.repositories:
+        catalog = server.read_catalog(steps.recovery_instance(params), target)
+        for one in catalog.repositories:
             if one.problem:
                 module.warn(f"data that exists only in repository {one.key} will not be restored: {one.problem}")
-        operation = build_plan(stock)
+        operation = build_plan(catalog)
         if leader and not module.check_mode:
             problem = steps.archive_now(params, leader)
             if problem:

@@ -223,8 +223,8 @@ def main() -> None:
             statements = password_statements + reconcile.reconcile(
                 connector.connect, desired, pool_user, module.check_mode, connector.member_sessions
             )
-            if connector.silent:
-                unreachable = ", ".join(dict.fromkeys(connector.silent))
+            if connector.unreachable:
+                unreachable = ", ".join(dict.fromkeys(connector.unreachable))
                 module.warn(
                     f"{unreachable}: did not respond, so locales and extensions were not checked there; "
                     "run verify when it is back"

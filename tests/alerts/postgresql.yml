@@ -17,7 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: postgresql, store: backup-a1}
             exp_annotations:
-              summary: backup-a1 has had no new copy of postgresql for 14h 0m 0s
+              summary: backup-a1 has had no new backup of postgresql for 14h 0m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   - interval: 1m
@@ -33,7 +33,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: postgresql, job: postgresql/server, host: data-a1, zone: a}
             exp_annotations:
-              summary: postgresql/server on data-a1 has not answered for 2 minutes
+              summary: postgresql/server on data-a1 has not responded for 2 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
 
   - interval: 1m
@@ -48,7 +48,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, host: data-a1, zone: a}
             exp_annotations:
-              summary: PostgreSQL on data-a1 has 85% of the connections that it takes
+              summary: PostgreSQL on data-a1 is using 85% of max_connections
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlconnections
 
   - interval: 1m
@@ -62,7 +62,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, host: data-a1, zone: a, database: app}
             exp_annotations:
-              summary: Clients of the database app wait 9s for a connection on data-a1
+              summary: Clients of database app have been waiting 9s for a connection on data-a1
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#pgbouncerclientswaiting
 
   - interval: 1m
@@ -96,7 +96,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, host: data-a1, zone: a, slot_name: data_b1}
             exp_annotations:
-              summary: data-a1 keeps 3GiB of WAL for data_b1, which does not take it
+              summary: data-a1 retains 3GiB of WAL for replication slot data_b1, which is not consuming it
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlslotretainingwal
 
   - interval: 1m
@@ -110,7 +110,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: postgresql, scope: lab}
             exp_annotations:
-              summary: "No standby of lab confirms what PostgreSQL writes: losing the leader now loses data"
+              summary: "PostgreSQL cluster lab has no synchronous standby: losing the leader now would lose data"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#nosynchronousstandby
 
   # The leader's server stops, and no standby is promoted.

@@ -81,7 +81,7 @@ def file_removed(lab: RunningLab, pattern: str) -> Iterator[None]:
 def test_intact_backup_passes_and_leaves_nothing_behind(lab: RunningLab) -> None:
     result = drill(lab)
     assert result.returncode == 0, result.stdout + result.stderr
-    assert re.search(r"restore [\d.]+ s \| verify [\d.]+ s .* indexes are sound", " ".join(result.stdout.split()))
+    assert re.search(r"restore [\d.]+ s \| verify [\d.]+ s .* indexes are intact", " ".join(result.stdout.split()))
     assert leftovers(lab) == ""
 
 
@@ -121,11 +121,11 @@ def test_wrong_passphrase_is_reported(lab: RunningLab) -> None:
 @pytest.mark.full
 def test_unexpected_query_result_is_reported(lab: RunningLab) -> None:
     query = {"database": "app", "query": "SELECT 41", "expect": "42"}
-    assert "SELECT 41: is 41, not 42" in failure_output(drill(lab, postgresql_drill_queries=[query]))
+    assert "SELECT 41: returned 41, expected 42" in failure_output(drill(lab, postgresql_drill_queries=[query]))
 
 
 @pytest.fixture(scope="module")
-def copy(lab: RunningLab) -> str:
+def backup_start_segment(lab: RunningLab) -> str:
     """Take a new backup to each store, and return the first WAL segment of the latest one, which a drill restores."""
     assert lab.play(BACKUP, "--tags", "postgresql").returncode == 0
     newest = max((store["backups"][-1] for store in report(lab).values()), key=lambda one: one["timestamp"]["stop"])
@@ -133,7 +133,7 @@ def copy(lab: RunningLab) -> str:
 
 
 @pytest.mark.full
-@pytest.mark.usefixtures("copy")
+@pytest.mark.usefixtures("backup_start_segment")
 def test_corrupt_backup_file_is_detected(lab: RunningLab) -> None:
     newest = f"$(ls -d {REPOSITORY}/backup/lab/*F | tail -n 1)"
     bundle = f"$(find {newest} -type f -path '*/bundle/*' -size +64k | head -n 1)"
@@ -142,7 +142,7 @@ def test_corrupt_backup_file_is_detected(lab: RunningLab) -> None:
             flip = "dd if=/dev/urandom of=$file bs=1 count=64 seek=40000 conv=notrunc status=none"
             lab.run(store, f"file={bundle}; cp -p $file /var/tmp/good && echo $file > /var/tmp/from && {flip}")
         reason = failure_output(drill(lab))
-        assert "can't restore" in reason
+        assert "failed to restore" in reason
         assert re.search(r"(Checksum|Format|Crypto)Error", reason), reason
     finally:
         for store in STORES:
@@ -150,17 +150,17 @@ def test_corrupt_backup_file_is_detected(lab: RunningLab) -> None:
 
 
 @pytest.mark.full
-@pytest.mark.usefixtures("copy")
+@pytest.mark.usefixtures("backup_start_segment")
 def test_missing_wal_segment_is_reported(lab: RunningLab) -> None:
     first, lost, newest = (archive_segment(lab) for _ in range(3))
     with file_removed(lab, f"{lost}-*"):
         reason = failure_output(drill(lab))
     assert f"recovery ended in WAL segment {first}" in reason
-    assert f"go on until {newest}" in reason
+    assert f"have WAL up to {newest}" in reason
 
 
 @pytest.mark.full
-def test_backup_without_its_own_wal_is_unusable(lab: RunningLab, copy: str) -> None:
-    with file_removed(lab, f"{copy}-*"):
+def test_backup_without_its_own_wal_is_unusable(lab: RunningLab, backup_start_segment: str) -> None:
+    with file_removed(lab, f"{backup_start_segment}-*"):
         reason = failure_output(drill(lab))
-    assert "can't be made consistent" in reason
+    assert "cannot reach consistency" in reason

@@ -105,7 +105,7 @@ def assert_refused(lab: RunningLab, what: str, reason: str, *limit: str) -> None
     result = lab.play(SITE, "--tags", what, "--limit", ",".join(hosts), "--extra-vars", json.dumps(variables))
     assert result.returncode != 0, result.stdout[-3000:]
     assert re.search(reason, result.stdout), result.stdout[-3000:]
-    assert "may not stop now" in result.stdout
+    assert "cannot be stopped now" in result.stdout
     after = start_times(lab)
     assert {host: after[host] for host in hosts} == {host: before[host] for host in hosts}
 
@@ -115,7 +115,7 @@ def assert_check_mode_warns(lab: RunningLab, what: str, reason: str) -> None:
     variables = {"postgresql": {"postgresql_max_connections": 210}, "etcd": {"etcd_snapshot_count": 10002}}[what]
     result = lab.play(SITE, "--check", "--tags", what, "--extra-vars", json.dumps(variables))
     assert result.returncode == 0, result.stdout[-3000:]
-    pattern = f"a run would be refused: {what}: data-.1 may not stop now: .*{reason}"
+    pattern = f"a run would be refused: {what}: data-.1 cannot be stopped now: .*{reason}"
     output = "".join(result.stderr.split())  # warnings are wrapped, also at hyphens
     assert re.search(pattern.replace(" ", ""), output), result.stderr
 
@@ -129,7 +129,7 @@ def test_refuses_when_replica_lag_exceeds_limit(lab: RunningLab) -> None:
     service = PostgreSQL(lab)
     first = service.leader()
     *_, lagging = sorted(host for host in MEMBERS if host != first)
-    reason = rf"{lagging} lags by \d+ bytes, and 16777216 is the limit"
+    reason = rf"{lagging} lags by \d+ bytes \(limit: 16777216\)"
     with converge_afterwards(lab):
         lab.run(lagging, "pkill -STOP -f '[s]tartup recovering'")
         try:
@@ -177,13 +177,13 @@ def test_refuses_without_synchronous_standby(lab: RunningLab) -> None:
 @pytest.mark.full
 def test_refuses_when_another_controller_holds_postgresql_lock(lab: RunningLab, etcd: Etcd) -> None:
     with converge_afterwards(lab), lock_held(etcd, "/holdfast/postgresql/guard/lab/lock"):
-        assert_refused(lab, "postgresql", "alice@laptop, process 7 holds the lock for data-x9")
+        assert_refused(lab, "postgresql", "alice@laptop, process 7 has held the lock for data-x9")
 
 
 @pytest.mark.full
 def test_refuses_when_another_controller_holds_etcd_lock(lab: RunningLab, etcd: Etcd) -> None:
     with converge_afterwards(lab), lock_held(etcd, "/holdfast/etcd/guard/lock"):
-        assert_refused(lab, "etcd", "alice@laptop, process 7 holds the lock for data-x9")
+        assert_refused(lab, "etcd", "alice@laptop, process 7 has held the lock for data-x9")
 
 
 @contextmanager
@@ -204,8 +204,8 @@ def lock_held(etcd: Etcd, key: str) -> Iterator[None]:
 def test_refuses_when_another_etcd_member_is_down(lab: RunningLab) -> None:
     with converge_afterwards(lab):
         lab.run("data-c1", "systemctl stop etcd")
-        assert_check_mode_warns(lab, "etcd", "data-c1 is down.*1 healthy of 3 voters would be left")
-        assert_refused(lab, "etcd", "data-c1 is down.*1 healthy of 3 voters would be left", "data-a1", "data-b1")
+        assert_check_mode_warns(lab, "etcd", "data-c1 is down.*1 of 3 voters would remain healthy")
+        assert_refused(lab, "etcd", "data-c1 is down.*1 of 3 voters would remain healthy", "data-a1", "data-b1")
 
 
 @pytest.mark.full

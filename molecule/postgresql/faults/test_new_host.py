@@ -25,7 +25,7 @@ def test_check_mode_predicts_how_a_new_host_joins(lab: RunningLab) -> None:
     for limit in ([], ["--limit", HOST]):
         output = assert_succeeded(lab.play(SITE, "--check", "--diff", *limit))
         assert re.search(f"changed +{HOST} +Join the live cluster", output), output[-5000:]
-        assert len(re.findall(f"changed +{HOST} +Run the member", output)) == 3, output[-5000:]
-        assert not re.search("changed .* Form the cluster", output), output[-5000:]
+        assert len(re.findall(f"changed +{HOST} +Start or restart the member", output)) == 3, output[-5000:]
+        assert not re.search("changed .* Bootstrap (or join )?the cluster", output), output[-5000:]
     assert_succeeded(lab.play(SITE))
     assert_succeeded(lab.play(VERIFY))

@@ -20,15 +20,15 @@ user, password = sys.stdin.read().split()
 where = dict(host={NAME!r}, port=5000, dbname='app', user=user, password=password)
 held = psycopg2.connect(**where, sslmode='verify-full', sslrootcert='/etc/holdfast/ca.crt')
 held.autocommit = True
-said = open({FILE!r}, 'w', buffering=1)
+log = open({FILE!r}, 'w', buffering=1)
 try:
     while True:
         with held.cursor() as cursor:
             cursor.execute('SELECT pg_is_in_recovery()')
-            said.write('replica\\n' if cursor.fetchone()[0] else 'leader\\n')
+            log.write('replica\\n' if cursor.fetchone()[0] else 'leader\\n')
         time.sleep(0.5)
 except psycopg2.Error:
-    said.write('closed')
+    log.write('closed')
 """
 
 

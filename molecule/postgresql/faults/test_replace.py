@@ -139,10 +139,10 @@ def test_removal_is_refused_while_another_member_is_down(lab: RunningLab, cluste
     try:
         result = lab.play(REMOVE, "--tags", "postgresql", "--extra-vars", "remove_host=data-a1")
         assert result.returncode != 0
-        assert "may not stop now" in result.stdout
+        assert "cannot be stopped now" in result.stdout
         assert "data-a1" in cluster()
         record = last_record(lab)
-        assert (record["outcome"], "may not stop now" in record["reason"]) == ("failed", True)
+        assert (record["outcome"], "cannot be stopped now" in record["reason"]) == ("failed", True)
     finally:
         lab.ssh("data-c1", "sudo systemctl start patroni")
 
@@ -152,7 +152,8 @@ def test_etcd_refuses_removal_that_would_lose_quorum(lab: RunningLab) -> None:
     try:
         result = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b1")
         assert result.returncode != 0
-        assert "data-b1 stays: of the 2 members without it, data-c1 does not answer, and 2 have to" in result.stdout
+        reason = "data-b1 was not removed: of the 2 remaining members, data-c1 is not responding, and the quorum is 2"
+        assert reason in result.stdout
     finally:
         lab.ssh("data-c1", "sudo systemctl start etcd")
     assert "data-b1" in voters(lab)
@@ -161,7 +162,7 @@ def test_etcd_refuses_removal_that_would_lose_quorum(lab: RunningLab) -> None:
 def test_removal_of_unknown_host_fails(lab: RunningLab) -> None:
     result = lab.play(REMOVE, "--tags", "etcd", "--extra-vars", "remove_host=data-b2")
     assert result.returncode != 0
-    assert "etcd_remove_member is data-b2, which neither the inventory nor the cluster knows" in result.stdout
+    assert "etcd_remove_member is data-b2, which is in neither the inventory nor the cluster" in result.stdout
 
 
 def test_a_dead_host_is_removed(lab: RunningLab, dead: str, cluster: Cluster, psql: Psql) -> None:

@@ -106,7 +106,7 @@ def ledger(lab: RunningLab) -> Ledger:
 @pytest.mark.parametrize(
     ("options", "reason"),
     [
-        pytest.param({"time": "yesterday"}, "is no time", marks=pytest.mark.full),
+        pytest.param({"time": "yesterday"}, "is not a valid time", marks=pytest.mark.full),
         pytest.param({"time": "2026-11-21 14:03:00"}, "has no time zone", marks=pytest.mark.full),
         pytest.param({"time": "2099-01-01 00:00:00+00:00"}, "in the future", marks=pytest.mark.full),
         ({"time": "2020-01-01 00:00:00+00:00"}, "no backup ends before"),
@@ -196,7 +196,7 @@ def test_restore_to_transaction_is_inspected_aborted_inspected_and_promoted(
     before = stored_ids(lab, cluster)
     inspect_options = {"xid": ledger.xid, "timeline": ledger.timeline, "inspect": True}
     output = restore_successfully(lab, **inspect_options)
-    host = next(name for name in MEMBERS if f"{name} stands at the target" in " ".join(output.split()))
+    host = next(name for name in MEMBERS if f"{name} has reached the recovery target" in " ".join(output.split()))
     query = "SELECT max(id) FROM app.kept"
     assert int(sql(lab, host, query, "/run/holdfast-postgresql-restore")) == ledger.last
     assert leader(cluster()), "the cluster keeps serving during inspection"
@@ -228,7 +228,7 @@ def test_unknown_restore_point_is_reported_and_restore_can_be_aborted(lab: Runni
     before = stored_ids(lab, cluster)
     refused = restore(lab, name="nobody made it")
     assert refused.returncode != 0
-    assert "is nowhere in the WAL" in refused.stdout
+    assert "was not found in the WAL" in refused.stdout
     restore_successfully(lab, abandon=True)
     assert stored_ids(lab, cluster) == before
 
@@ -241,7 +241,7 @@ def test_a_second_controller_is_refused(lab: RunningLab, cluster: Cluster, ledge
     second = restore(lab, time=target_time, timeline=ledger.timeline)
     output, _ = first.communicate(timeout=900)
     assert second.returncode != 0
-    assert "another controller is at work: " in second.stdout
+    assert "another controller is active: " in second.stdout
     assert first.returncode == 0, output
     assert stored_ids(lab, cluster) == expected
 
@@ -254,7 +254,7 @@ def test_killed_restore_resumes_on_rerun(lab: RunningLab, cluster: Cluster, ledg
     lab.play_and_kill(RESTORE, *arguments, when=lambda _: phase(lab) == when)
     assert phase(lab), "the restore is still unfinished"
     again = restore(lab, time=target_time, timeline=ledger.timeline)
-    while again.returncode and "another controller is at work" in again.stdout:  # the killed run's last step is running
+    while again.returncode and "another controller is active" in again.stdout:  # the killed run's last step is running
         again = restore(lab, time=target_time, timeline=ledger.timeline)
     assert again.returncode == 0, again.stdout
     assert stored_ids(lab, cluster) == expected
@@ -264,7 +264,7 @@ def test_killed_restore_resumes_on_rerun(lab: RunningLab, cluster: Cluster, ledg
 def test_cluster_is_restored_after_total_data_loss(lab: RunningLab, cluster: Cluster) -> None:
     before = stored_ids(lab, cluster)
     host = leader(cluster())
-    sql(lab, host, "SELECT pg_logical_emit_message(true, 'test', 'a segment without a word is not ended')")
+    sql(lab, host, "SELECT pg_logical_emit_message(true, 'test', 'an empty segment is not switched')")
     segment = sql(lab, host, "SELECT pg_walfile_name(pg_switch_wal())")
     eventually(
         lambda: sql(lab, host, "SELECT last_archived_wal FROM pg_stat_archiver") >= segment, 120, "the WAL is archived"

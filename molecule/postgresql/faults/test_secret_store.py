@@ -52,7 +52,9 @@ def test_rotation_with_key_value_backend(lab: RunningLab, tmp_path: Path) -> Non
         assert entry["current"] != before
         assert "journal" not in entry
         refused = play("secrets_move", secrets_move_to="files", secrets_backend="kv", fails=True)
-        assert f"other values are there already: {SECRET}; nothing was moved" in " ".join(refused.stdout.split())
+        assert f"the target already has different values: {SECRET}; nothing was moved" in " ".join(
+            refused.stdout.split()
+        )
     finally:
         play("secrets_move", secrets_move_to="files", secrets_move_replace=True, secrets_move_remove=True)
         server.stop()

@@ -55,18 +55,18 @@ def assert_refused(lab: RunningLab, reason: str, **variables: object) -> None:
 
 def test_upgrade_is_refused_without_a_backup(lab: RunningLab) -> None:
     assert_refused(
-        lab, "an upgrade wants a copy to go back to: the newest copy of all stores is", postgresql_backup_every=-24
+        lab, "an upgrade requires a backup for rollback: the latest backup in any store is", postgresql_backup_every=-24
     )
 
 
 def test_another_major_version_is_refused_before_anything_changes(lab: RunningLab) -> None:
-    assert_refused(lab, "postgresql_version is 16, and the cluster runs 17", postgresql_version=16)
+    assert_refused(lab, "postgresql_version is 16, but the cluster runs 17", postgresql_version=16)
     result = lab.play(SITE, "--tags", "postgresql", "--extra-vars", "postgresql_version=16")
     assert result.returncode != 0
     output = " ".join(result.stdout.split())
     for host in MEMBERS:
         assert re.search(rf"failed {host} Install the packages", output), output
-    assert "postgresql_version is 16, and /var/lib/postgresql/17/holdfast/PG_VERSION says 17" in output
+    assert "postgresql_version is 16, but /var/lib/postgresql/17/holdfast/PG_VERSION contains 17" in output
     assert "Set postgresql_version: 17" in output
 
 
@@ -116,7 +116,7 @@ def test_rolling_upgrade_does_the_leader_last_and_loses_no_commits(
     assert gap < 10
     again = lab.play(UPGRADE, "--tags", "postgresql")
     assert again.returncode == 0, again.stdout
-    assert "nothing is newer: no member was touched" in again.stdout
+    assert "no newer packages: no member was changed" in again.stdout
     assert records(lab)[-1]["figures"]["members"] == 0
 
 

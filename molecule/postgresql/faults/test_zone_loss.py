@@ -216,7 +216,7 @@ def test_setting_that_crashes_etcd_stops_only_one_member(lab: RunningLab, tmp_pa
     fatal = json.dumps({"etcd_auto_compaction_retention": "a while"})
     result = lab.play(SITE, "--tags", "etcd", "--extra-vars", fatal)
     assert result.returncode != 0
-    assert result.stdout.count("may not stop now: ") == 2
+    assert result.stdout.count("cannot be stopped now: ") == 2
     running = [lab.ssh(host, "systemctl is-active etcd", check=False).stdout.strip() for host in MEMBERS]
     assert sorted(running) in (["activating", "active", "active"], ["active", "active", "failed"])
     run_site(lab, tmp_path, "--tags", "etcd")

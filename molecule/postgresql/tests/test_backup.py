@@ -75,7 +75,7 @@ def test_stored_files_are_encrypted(lab: RunningLab, store: str) -> None:
 @pytest.mark.parametrize("store", STORES)
 def test_an_account_sees_its_own_directory_and_nothing_else(lab: RunningLab, store: str) -> None:
     secret = "/srv/holdfast/backup/backup-other/data"
-    lab.run(store, f"install -d -m 0777 {secret}; echo told > {secret}/file; chmod 0666 {secret}/file")
+    lab.run(store, f"install -d -m 0777 {secret}; echo private > {secret}/file; chmod 0666 {secret}/file")
     try:
         assert sftp(lab, store, "ls -1 /").splitlines()[1:] == ["/data"]
         for path in ("/../backup-other/data/file", "/srv/holdfast/backup/backup-other/data/file", "/etc/passwd"):

@@ -41,19 +41,19 @@ def drivers(lab: RunningLab) -> None:
 
 @pytest.mark.usefixtures("drivers")
 @pytest.mark.parametrize(
-    ("program", "options", "says"),
+    ("program", "options", "expected"),
     [
         pytest.param(PSYCOPG, "-c search_path=app -c statement_timeout=5s", "app", id="psycopg"),
         pytest.param(PSYCOPG, "-c default_transaction_read_only=on", "unsupported startup parameter", id="unknown"),
         pytest.param(ASYNCPG, {"search_path": "app", "statement_timeout": "5s", "jit": "off"}, "app", id="asyncpg"),
     ],
 )
-def test_driver_sends_startup_parameters(lab: RunningLab, program: str, options: Any, says: str) -> None:
+def test_driver_sends_startup_parameters(lab: RunningLab, program: str, options: Any, expected: str) -> None:
     command = f"python3 -c {shlex.quote(PREAMBLE + program.replace('OPTIONS', repr(options)))} 2>&1"
     argv = [*lab.lab.ssh_command(lab.address(CLIENT_HOST)), command]
     login = " ".join(lab.credential("postgresql/app_rw"))
     output = subprocess.run(argv, input=login, capture_output=True, text=True, check=False, timeout=60).stdout
-    assert says in output.splitlines()[-1]
+    assert expected in output.splitlines()[-1]
 
 
 @pytest.mark.usefixtures("drivers")

@@ -77,7 +77,7 @@ def describe_gap(report: Mapping[str, Any]) -> str:
     return f"no store has WAL segment {report['gap']}: an earlier backup cannot be recovered past this gap"
 
 
-def find_problems(wish: Policy, report: Mapping[str, Any]) -> list[str]:
+def find_problems(policy: Policy, report: Mapping[str, Any]) -> list[str]:
     """Return the problems in `report`, the output of the backup script's `report` on the leader (ages in seconds)."""
     problems = []
     for name, store in sorted(report["stores"].items()):
@@ -89,9 +89,10 @@ def find_problems(wish: Policy, report: Mapping[str, Any]) -> list[str]:
             problems.append(f"store {name} has no backup")
             continue
         age = report["now"] - fulls[-1]["timestamp"]["stop"]
-        if age > wish.every + GRACE_SECONDS:
+        if age > policy.every + GRACE_SECONDS:
             problems.append(
-                f"the latest backup in store {name} is {age / 3600:.1f} h old; one is due every {wish.every / 3600:g} h"
+                f"the latest backup in store {name} is {age / 3600:.1f} h old; "
+                f"one is due every {policy.every / 3600:g} h"
             )
         if fulls[-1].get("error"):
             problems.append(f"the latest backup in store {name}, {fulls[-1]['label']}, has damaged pages")
@@ -102,7 +103,7 @@ def find_problems(wish: Policy, report: Mapping[str, Any]) -> list[str]:
         )
     if report.get("gap") and not has_backup_after_gap(report):
         problems.append(f"{describe_gap(report)}; this is reported until a backup is taken after the gap")
-    if report["waiting_seconds"] > wish.rpo:
+    if report["waiting_seconds"] > policy.rpo:
         problems.append(
             f"{report['waiting']} WAL files are queued for archiving, the oldest for {report['waiting_seconds']:.0f} s"
         )

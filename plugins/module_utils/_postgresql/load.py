@@ -343,16 +343,16 @@ def execute(connect: Connect, statements: Sequence[Statement], error: type[Excep
 
     error: the driver's base exception. Raises ServerError with the redacted statement and the server's error.
     """
-    for (database, alone), group in groupby(statements, key=lambda item: (item.database, item.alone)):
+    for (database, autocommit), group in groupby(statements, key=lambda item: (item.database, item.autocommit)):
         with _session(connect, database) as connection:
-            connection.autocommit = alone
+            connection.autocommit = autocommit
             shown = ""
             try:
                 for statement in group:
                     shown = statement.shown
                     with connection.cursor() as cursor:
                         cursor.execute(statement.sql)
-                if not alone:
+                if not autocommit:
                     shown = "COMMIT"
                     connection.commit()
             except error as reason:

@@ -228,17 +228,17 @@ def parse_history(timeline: int, text: str) -> TimelineHistory:
     return TimelineHistory(timeline, {int(columns[0]): parse_lsn(columns[1]) for columns in lines if len(columns) > 1})
 
 
-def select_backup(target: Target, stock: Catalog, label: str | None = None) -> Backup:
+def select_backup(target: Target, catalog: Catalog, label: str | None = None) -> Backup:
     """Select the latest intact backup that ends before the target and from which the target is reachable.
 
     `label` selects that backup instead, even if it is damaged. If several repositories have the backup, the lowest
     repository number wins. If no backup is suitable, raises Failed with the problem of each repository or backup.
     """
-    errors = [f"repository {one.key}: {one.problem}" for one in stock.repositories if one.problem]
-    readable = {one.key for one in stock.repositories if not one.problem}
+    errors = [f"repository {one.key}: {one.problem}" for one in catalog.repositories if one.problem]
+    readable = {one.key for one in catalog.repositories if not one.problem}
     if not readable:
         raise Failed(f"no repository can be read: {'; '.join(errors) or 'none is configured'}")
-    available = sorted((one for one in stock.backups if one.repo in readable), key=lambda one: (-one.stop, one.repo))
+    available = sorted((one for one in catalog.backups if one.repo in readable), key=lambda one: (-one.stop, one.repo))
     if not available:
         raise Failed("; ".join(["no backup in the readable repositories", *errors]))
     matching = [one for one in available if label in (None, "", one.label)]
@@ -251,7 +251,7 @@ def select_backup(target: Target, stock: Catalog, label: str | None = None) -> B
         ended = datetime.fromtimestamp(oldest.stop, timezone.utc).isoformat(" ")
         message = f"no backup ends before {target}; the oldest, {oldest.label}, ended at {ended}"
         raise Failed("; ".join([f"{message} on timeline {oldest.timeline}", *errors]))
-    reachable = [one for one in before if stock.holds(one)]
+    reachable = [one for one in before if catalog.holds(one)]
     if not reachable:
         candidates = ", ".join(
             f"{label} (timeline {on})" for label, on in sorted({(one.label, one.timeline) for one in before})

@@ -24,7 +24,7 @@ class Connector:
     def __init__(self, params: Mapping[str, Any]) -> None:
         """Store the connection parameters without connecting."""
         self.hosts = self.members = list(params["hosts"])
-        self.silent: list[str] = []
+        self.unreachable: list[str] = []
         self.user, self.password = params["user"], params["password"]
         self.passwords = [self.password, *params["other_passwords"]]
         self.arguments = {
@@ -64,13 +64,13 @@ class Connector:
         return None, None
 
     def member_sessions(self) -> Iterator[tuple[str, Any]]:
-        """Yield a session on each member, leader or replica. Unreachable members are recorded in `silent`."""
+        """Yield a session on each member, leader or replica. Unreachable members are recorded in `unreachable`."""
         for host in self.members:
             session, _password = self._open(
                 host, [], dbname="postgres", **{**self.arguments, "target_session_attrs": "any"}
             )
             if session is None:
-                self.silent.append(host)
+                self.unreachable.append(host)
                 continue
             with contextlib.closing(session):
                 yield host, session

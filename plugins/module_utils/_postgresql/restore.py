@@ -172,30 +172,30 @@ def check_disk_space(member: MemberState, backup: choice.Backup, keep: bool) -> 
 
 
 def plan(
-    looks: Sequence[MemberState],
+    states: Sequence[MemberState],
     wanted_members: Sequence[str],
     leader: str | None,
     target: choice.Target,
-    stock: choice.Catalog,
+    catalog: choice.Catalog,
     *,
     label: str | None = None,
 ) -> Operation:
     """Return the operation in progress, or plan a new one. Raises Failed if a precondition is not met."""
-    reachable = {member.name for member in looks}
+    reachable = {member.name for member in states}
     absent = [name for name in wanted_members if name not in reachable]
     if absent:
         raise Failed(
             f"{', '.join(absent)} can't be reached: a member that returns with its old data while the others are "
             "stopped would become the leader; start it, or remove it from the cluster (holdfast remove)"
         )
-    in_progress = pending(looks)
+    in_progress = pending(states)
     if in_progress:
         return resume(in_progress, target)
-    backup = choice.select_backup(target, stock, label)
-    host, keep = select_member(looks, leader)
-    check_disk_space(next(member for member in looks if member.name == host), backup, keep)
+    backup = choice.select_backup(target, catalog, label)
+    host, keep = select_member(states, leader)
+    check_disk_space(next(member for member in states if member.name == host), backup, keep)
     return Operation(
-        host, target, backup, keep, started=time.time(), newest_wal=latest_wal_by_repository(stock, backup)
+        host, target, backup, keep, started=time.time(), newest_wal=latest_wal_by_repository(catalog, backup)
     )
 
 

@@ -138,9 +138,7 @@ def archive_now(params: Mapping[str, Any], leader: Mapping[str, Any]) -> str:
 
 def stop_member(params: Mapping[str, Any]) -> None:
     """Stop Patroni and PostgreSQL on this member and prevent them from starting."""
-    host_lock.hold(
-        "postgresql", [PATRONI], way_back="run it with postgresql_restore_abandon=true: all is as before then"
-    )
+    host_lock.hold("postgresql", [PATRONI], way_back="roll it back with postgresql_restore_abandon=true")
     run(["systemctl", "disable", PATRONI], check=False)
     run(["systemctl", "stop", PATRONI], timeout=300, check=False)
     run(["systemctl", "mask", PATRONI])

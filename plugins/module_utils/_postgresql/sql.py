@@ -15,13 +15,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
 class Statement:
     """An SQL statement.
 
-    database: None if cluster-wide. shown: the redacted form for display. alone: run outside a transaction.
+    database: None if cluster-wide. shown: the redacted form for display. autocommit: run outside a transaction.
     """
 
     sql: str
     shown: str
     database: str | None = None
-    alone: bool = False
+    autocommit: bool = False
 
 
 def ident(name: str) -> str:
@@ -45,6 +45,6 @@ def privilege_list(privileges: Iterable[str]) -> str:
     return ", ".join(sorted(privileges))
 
 
-def plain(sql: str, database: str | None = None, *, alone: bool = False) -> Statement:
+def plain(sql: str, database: str | None = None, *, autocommit: bool = False) -> Statement:
     """Return a statement without secrets."""
-    return Statement(sql, sql, database, alone)
+    return Statement(sql, sql, database, autocommit)

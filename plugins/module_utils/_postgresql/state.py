@@ -349,7 +349,7 @@ def _create_database(database: Database) -> Statement:
         clauses.append(f"{word} {literal(database.locale)}")
     if database.connection_limit != -1:
         clauses.append(f"CONNECTION LIMIT {database.connection_limit}")
-    return plain(" ".join(clauses), alone=True)
+    return plain(" ".join(clauses), autocommit=True)
 
 
 def _fresh_database(database: Database) -> ActualDatabase:
@@ -570,7 +570,7 @@ def _removals(server: Server, desired: Desired, regranter: Regranter) -> Iterato
             if server.databases[name].template:
                 yield plain(f"ALTER DATABASE {ident(name)} IS_TEMPLATE false")
             # Force the drop, because poolers keep sessions open indefinitely.
-            yield plain(f"DROP DATABASE {ident(name)} WITH (FORCE)", alone=True)
+            yield plain(f"DROP DATABASE {ident(name)} WITH (FORCE)", autocommit=True)
     for name in sorted(desired.absent_roles & server.roles.keys()):
         # validate() ensured that the role owns nothing, so DROP OWNED only revokes its privileges: those in the current
         # database and those on shared objects.

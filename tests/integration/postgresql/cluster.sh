@@ -9,7 +9,7 @@ home=/var/lib/holdfast-test-postgresql
 addresses="127.0.0.1 127.0.0.2 127.0.0.3"
 
 install_packages() {
-    # No cluster of the distribution's own beside ours.
+    # Keep the package from creating its default cluster.
     mkdir -p /etc/postgresql-common
     [ -e /etc/postgresql-common/createcluster.conf ] || echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
     printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d
@@ -24,7 +24,7 @@ certificates() {
     mkdir -p "$home/tls"
     cd "$home/tls"
     for authority in ca other; do
-        # Python 3.13 refuses an authority without a key usage.
+        # Python 3.13 rejects a CA without a key usage.
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $authority.key -out $authority.crt \
             -subj /CN=$authority -days 2 -addext keyUsage=critical,keyCertSign,cRLSign
     done

@@ -101,7 +101,10 @@ def test_configuration_is_applied_while_a_member_is_down(cluster: Cluster) -> No
         ({"rest_password": "wrong"}, ["https://127.0.0.1:18008: HTTP 401"]),
         ({"ca": "/var/lib/holdfast-test-postgresql/tls/other.crt"}, ["TLS:", "https://127.0.0.3:18008"]),
         ({"urls": ["https://127.0.0.9:18008", "https://127.0.0.1:1"]}, ["https://127.0.0.9:18008", "127.0.0.1:1:"]),
-        ({"config": {**BASE, "postgresql": {"parameters": {"max_connections": 5}}}}, ["max_connections", "25 or more"]),
+        (
+            {"config": {**BASE, "postgresql": {"parameters": {"max_connections": 5}}}},
+            ["max_connections", "at least 25"],
+        ),
     ],
 )
 def test_refusals_change_nothing(cluster: Cluster, variables: dict[str, Any], fragments: list[str]) -> None:

@@ -188,14 +188,14 @@ def test_manual_changes_are_reverted(cluster: Cluster) -> None:
         ({"roles": {"more": {"pasword": "x"}}}, ["roles.more.pasword: unknown key; did you mean password?"]),
         (
             {"password": "wrong"},
-            ["no session as superuser postgres on the leader among 127.0.0.1", "password authentication failed"],
+            ["cannot connect as superuser postgres on the leader among 127.0.0.1", "password authentication failed"],
         ),
         (
             {"ca": f"{HOME}/tls/other.crt"},
-            ["no session as superuser postgres on the leader among 127.0.0.1", "certificate verify failed"],
+            ["cannot connect as superuser postgres on the leader among 127.0.0.1", "certificate verify failed"],
         ),
-        ({"port": 1}, ["no session as superuser postgres on the leader among 127.0.0.1", "Connection refused"]),
-        ({"user": "orders_app"}, ["no session as superuser orders_app", "permission denied"]),
+        ({"port": 1}, ["cannot connect as superuser postgres on the leader among 127.0.0.1", "Connection refused"]),
+        ({"user": "orders_app"}, ["cannot connect as superuser orders_app", "permission denied"]),
     ],
 )
 def test_refusals_change_nothing(cluster: Cluster, parts: dict[str, Any], fragments: list[str]) -> None:
@@ -245,12 +245,12 @@ def test_database_and_role_are_dropped_only_once_they_hold_no_tables(cluster: Cl
     cluster.sql("CREATE TABLE more.t (i int)", "more")
     absent = {"databases": {"more": {"state": "absent"}}, "roles": {"guest": {"state": "absent"}, "more": None}}
     message = cluster.reconcile(fails=True, **_desired(**absent))["msg"]
-    assert "databases.more: shall be absent, but holds 1 tables" in message
+    assert "databases.more: is declared absent, but contains 1 tables" in message
     assert cluster.sql("SELECT count(*) FROM pg_roles WHERE rolname = 'guest'") == "1"
     cluster.sql("DROP TABLE more.t", "more")
     cluster.sql("CREATE TABLE kept (i int); ALTER TABLE kept OWNER TO guest", "orders")
     message = cluster.reconcile(fails=True, **_desired(**absent))["msg"]
-    assert "roles.guest: shall be absent, but owns 1 objects in database orders" in message
+    assert "roles.guest: is declared absent, but owns 1 objects in database orders" in message
     cluster.sql("DROP TABLE kept", "orders")
     applied = cluster.reconcile(**_desired(**absent))
     assert _statements(applied) == [
@@ -306,7 +306,7 @@ def test_databases_in_use_or_half_dropped_can_be_dropped(cluster: Cluster) -> No
     cluster.sql(
         "UPDATE pg_database SET datconnlimit = -2 WHERE datname = 'half'"
     )  # the state that an interrupted DROP DATABASE leaves
-    assert "somebody began to drop it" in cluster.reconcile(fails=True, databases={"half": {}})["msg"]
+    assert "an interrupted DROP DATABASE" in cluster.reconcile(fails=True, databases={"half": {}})["msg"]
     client = (
         f"host=127.0.0.1,127.0.0.2,127.0.0.3 port=15432 dbname=used user=postgres sslmode=verify-full "
         f"sslrootcert={HOME}/tls/ca.crt target_session_attrs=read-write application_name=sleeper"

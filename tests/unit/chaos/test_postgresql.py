@@ -27,13 +27,13 @@ def cluster(**changed: dict[str, Any]) -> dict[str, dict[str, Any]]:
     [
         (cluster(), ""),
         (cluster(b={}), "data-b1 did not join"),
-        (cluster(a=member("replica")), "not one leader"),
-        (cluster(a=member("leader", "starting")), "data-a1 leads and is starting"),
+        (cluster(a=member("replica")), "expected exactly one leader"),
+        (cluster(a=member("leader", "starting")), "data-a1 is the leader but is starting"),
         (cluster(b=member("quorum_standby", timeline=2)), "different timelines"),
         (cluster(b=member("quorum_standby", **{"lag": 2000000})), "data-b1 is streaming, 2000000 bytes behind"),
         (cluster(b=member("quorum_standby", **{"lag": "unknown"})), "unknown bytes behind"),
         (cluster(b=member("replica", "stopped")), "data-b1 is stopped"),
-        (cluster(b=member("replica")), "data-b1 is no synchronous standby yet"),
+        (cluster(b=member("replica")), "data-b1 is not a synchronous standby yet"),
     ],
 )
 def test_sync_check_reports_patroni_cluster_problems(states: dict[str, dict[str, Any]], problem: str) -> None:

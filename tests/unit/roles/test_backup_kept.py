@@ -35,7 +35,7 @@ def script(monkeypatch: pytest.MonkeyPatch) -> Iterator[ModuleType]:
     os.chown(homes / USER / "data", 0, account.pw_gid)
     (homes / USER / "data").chmod(0o1770)
     monkeypatch.setattr(module, "HOMES", homes)
-    monkeypatch.setattr(module, "SETTLED", -1)
+    monkeypatch.setattr(module, "MIN_AGE", -1)
     yield module
     shutil.rmtree(homes)
 
@@ -76,7 +76,7 @@ def test_account_cannot_overwrite_or_permanently_delete_retained_files(script: M
     assert as_account(f"cd {data}; rm -r packs locks; echo more > other") == 0
     script.keep(USER, 7)
     assert "1 files" in script.deleted(USER)
-    assert script.bring_back(USER, before) == "nobody: 1 of 2 files came back"
+    assert script.restore_files(USER, before) == "nobody: 1 of 2 files restored"
     assert content(data) == {"index": "old\n", "other": "more\n", "packs/ab/ab12": "1\n"}
     assert as_account(f"rm -r {data}/packs") == 0, "the account can still expire backups"
 
@@ -90,7 +90,7 @@ def test_recovery_restores_the_file_version_of_the_requested_time(script: Module
         timestamps.append(time.time())
         time.sleep(0.05)
     for timestamp, text in zip(timestamps, ("first", "second", "third"), strict=True):
-        script.bring_back(USER, timestamp)
+        script.restore_files(USER, timestamp)
         assert content(data) == {"a/info": f"{text}\n"}
 
 
@@ -111,9 +111,9 @@ def test_retention_of_deleted_files_depends_on_days_and_disk_usage(
     space = os.statvfs_result((1, 1, 100, 0, int(100 * (1 - used)), 0, 0, 0, 0, 0))
     monkeypatch.setattr(script.os, "statvfs", lambda _: space)
     script.keep(USER, days)
-    assert len(list(script.versions(data, script.living(data)))) == left
+    assert len(list(script.versions(data, script.current_files(data)))) == left
     later = time.time() + 3 * 86400
     monkeypatch.setattr(script.time, "time", lambda: later)
     script.keep(USER, days)
-    assert len(list(script.versions(data, script.living(data)))) == (left if used < script.FULL else 0)
+    assert len(list(script.versions(data, script.current_files(data)))) == (left if used < script.FULL else 0)
     assert (data / ".kept/a").exists() == bool(left and used < script.FULL)

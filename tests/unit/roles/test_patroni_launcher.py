@@ -105,18 +105,18 @@ class Ha:
     """A replica that sees a new leader after `locked` polls, and that leader's promotion after `promoted` polls."""
 
     def __init__(self, clock: Any, locked: float = 0, promoted: float = 0) -> None:
-        self.clock, self.locked, self.promoted, self.looks = clock, locked, promoted, 0
+        self.clock, self.locked, self.promoted, self.polls = clock, locked, promoted, 0
         self.dcs = self
 
     def get_cluster(self) -> Any:
-        self.looks += 1
+        self.polls += 1
         if self.locked == -1:
             raise OSError("the store does not answer")
-        name = "data-b1" if self.looks > self.locked else ""
+        name = "data-b1" if self.polls > self.locked else ""
         return SimpleNamespace(leader=SimpleNamespace(name=name, member=name))
 
     def fetch_node_status(self, _: str) -> Any:
-        return SimpleNamespace(in_recovery=self.looks <= self.promoted)
+        return SimpleNamespace(in_recovery=self.polls <= self.promoted)
 
     def process_unhealthy_cluster(self) -> None:
         self.clock.sleep(2)

@@ -63,7 +63,7 @@ def days(*numbers: float) -> list[timedelta]:
 def test_retention_keeps_the_recovery_window_and_weekly_backups(
     script: ModuleType, backups: list[dict[str, Any]], expired: list[str], wal_retention: int
 ) -> None:
-    assert script.thin(backups, NOW.timestamp(), 7) == (expired, wal_retention)
+    assert script.plan_retention(backups, NOW.timestamp(), 7) == (expired, wal_retention)
 
 
 def test_90_days_of_six_hourly_backups_leave_one_week_plus_weeklies(
@@ -73,7 +73,7 @@ def test_90_days_of_six_hourly_backups_leave_one_week_plus_weeklies(
     now = NOW - timedelta(days=90)
     while now <= NOW:
         stored.append({"label": f"{now:%m-%d %H}", "type": "full", "timestamp": {"stop": now.timestamp()}})
-        expired, wal_retention = script.thin(stored, now.timestamp(), 7)
+        expired, wal_retention = script.plan_retention(stored, now.timestamp(), 7)
         stored = [backup for backup in stored if backup["label"] not in expired]
         now += timedelta(hours=6)
     recent = [backup for backup in stored if backup["timestamp"]["stop"] >= (NOW - timedelta(days=7)).timestamp()]
@@ -103,17 +103,17 @@ def test_full_backup_is_due_after_the_interval_or_missed_wal(
 
 
 def test_recently_failed_backup_store_is_skipped(script: ModuleType) -> None:
-    assert script.left_out({"a": {"tried": 1000}, "b": {"tried": 400}, "c": {"tried": 0}}, 1599) == {"a"}
+    assert script.skipped_stores({"a": {"tried": 1000}, "b": {"tried": 400}, "c": {"tried": 0}}, 1599) == {"a"}
 
 
 HISTORY = "1\t0/5000000\tno recovery target specified\n\n2\t0/A1000028\tno recovery target specified\n"
 
 
 def test_history_file_gives_the_parent_timeline_and_switch_segment(script: ModuleType) -> None:
-    assert script.switched(HISTORY) == (2, 0xA1)
-    assert script.switched("1\t3/12345678\twhy\n") == (1, 0x312)
-    with pytest.raises(ValueError, match="no line"):
-        script.switched("# nothing\n")
+    assert script.parse_history(HISTORY) == (2, 0xA1)
+    assert script.parse_history("1\t3/12345678\twhy\n") == (1, 0x312)
+    with pytest.raises(ValueError, match="no entries"):
+        script.parse_history("# nothing\n")
 
 
 def test_new_leader_archives_complete_segments_of_the_old_timeline(script: ModuleType) -> None:
@@ -128,7 +128,7 @@ def test_new_leader_archives_complete_segments_of_the_old_timeline(script: Modul
         "archive_status",
     ]
     assert script.unarchived(names, 2, 0xA1) == ["00000002000000000000009F", "0000000200000000000000A0"]
-    assert script.number("000000020000000300000012") == 0x312
+    assert script.segment_number("000000020000000300000012") == 0x312
 
 
 class Stores:
@@ -225,14 +225,14 @@ def test_new_cluster_does_not_expire_the_wal_of_a_previous_cluster(script: Modul
         for backup_info in backups_aged(*days(*ages))
     ]
     known = {"db": [{"id": 1, "system-id": 71}, {"id": 2, "system-id": 72}], "backup": stored, "archive": []}
-    assert script.thin_all(known, NOW.timestamp(), 7) == ([], 3)
+    assert script.plan_store_retention(known, NOW.timestamp(), 7) == ([], 3)
 
 
 def test_damaged_backup_is_not_retained_in_place_of_a_valid_one(script: ModuleType) -> None:
     stored = backups_aged(*days(0, 7.1, 8, 11))
     for position in (0, 2):  # the first of its week, and the last before the recovery window
         stored[position]["error"] = True
-    assert script.thin(stored, NOW.timestamp(), 7) == ([stored[0]["label"], stored[2]["label"]], 2)
+    assert script.plan_retention(stored, NOW.timestamp(), 7) == ([stored[0]["label"], stored[2]["label"]], 2)
 
 
 def segment_names(timeline: int, *positions: int) -> set[str]:
@@ -281,7 +281,7 @@ def test_standby_fetches_wal_from_stores_when_the_leader_cannot_send_it(script: 
     ]
     state: dict[str, Any] = {}
     for now, position, should_query, available in steps:
-        queries_stores, state = script.starving(state, position, now)
+        queries_stores, state = script.should_fetch(state, position, now)
         assert (queries_stores, now) == (should_query, now)
         if available:
             state["got"] = True
@@ -298,7 +298,7 @@ def test_standby_fetches_wal_from_stores_when_the_leader_cannot_send_it(script: 
 def test_standby_that_resumed_streaming_does_not_query_the_stores(script: ModuleType, times: list[int]) -> None:
     state: dict[str, Any] = {}
     for now in times:
-        queries_stores, state = script.starving(state, 7, now)
+        queries_stores, state = script.should_fetch(state, 7, now)
         assert (queries_stores, now) == (False, now)
 
 
@@ -322,10 +322,12 @@ def test_store_with_backups_of_another_cluster_is_detected(
         "db": known,
         "backup": [{"database": {"id": database["id"]}, "timestamp": {"stop": 5}} for database in known],
     }
-    assert script.stranger(stored, "88", loss_confirmed) == other
-    assert script.stranger({"db": known, "backup": []}, "88", {}) == "", "a store without backups has nothing to lose"
+    assert script.foreign_cluster(stored, "88", loss_confirmed) == other
+    assert script.foreign_cluster({"db": known, "backup": []}, "88", {}) == "", (
+        "a store without backups has nothing to lose"
+    )
 
 
 def test_backups_are_filtered_by_system_identifier(script: ModuleType) -> None:
     stored = {"db": [OLD, OURS], "backup": [{"database": {"id": 1}}, {"database": {"id": 2}}], "archive": []}
-    assert script.own(stored, "88") == {"backup": [{"database": {"id": 2}}], "archive": []}
+    assert script.filter_by_cluster(stored, "88") == {"backup": [{"database": {"id": 2}}], "archive": []}

@@ -52,8 +52,8 @@ def test_empty_rule_list_gives_no_lines() -> None:
         ({}, "sources must be a list"),
         ({"sources": "10.0.0.1"}, "sources must be a list"),
         ({"type": "local", "method": "peer", "sources": ["10.0.0.1"]}, "sources must be a list"),
-        ({"sources": ["10.0.0.1/8"]}, "source '10.0.0.1/8' is no address or network"),
-        ({"sources": ["db1"]}, "source 'db1' is no address or network"),
+        ({"sources": ["10.0.0.1/8"]}, "source '10.0.0.1/8' is not an address or network"),
+        ({"sources": ["db1"]}, "source 'db1' is not an address or network"),
         ({"sources": ["10.0.0.1"], "user": []}, "must be a name or a list of names"),
         ({"sources": ["10.0.0.1"], "user": 'a"b'}, "can't be written"),
         ({"sources": ["10.0.0.1"], "database": "a\nlocal all all trust"}, "can't be written"),
@@ -66,5 +66,5 @@ def test_invalid_or_insecure_rule_is_rejected(rule: Any, problem: str) -> None:
 
 
 def test_input_that_is_not_a_list_is_rejected() -> None:
-    with pytest.raises(AnsibleFilterError, match="a list of rules is needed"):
+    with pytest.raises(AnsibleFilterError, match="expected a list of rules"):
         pg_hba("local all all trust")

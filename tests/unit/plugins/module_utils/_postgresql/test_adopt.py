@@ -46,8 +46,8 @@ def test_choose_picks_the_running_server_or_the_only_server() -> None:
 @pytest.mark.parametrize(
     ("lines", "version", "reason"),
     [
-        ((), "17", "there is no PostgreSQL server"),
-        ((1, 2), "17", "several PostgreSQL servers on this host, 17/main, 17/copy"),
+        ((), "17", "no PostgreSQL server to adopt"),
+        ((1, 2), "17", r"multiple PostgreSQL servers on this host \(17/main, 17/copy\)"),
         ((0,), "17", "postgresql_version: '15'"),
     ],
 )
@@ -67,13 +67,13 @@ def test_server_with_package_defaults_can_be_adopted() -> None:
 @pytest.mark.parametrize(
     ("facts", "reason"),
     [
-        ({"follows": True}, "it follows another server"),
-        ({"superuser": "admin"}, "its first superuser is admin"),
-        ({"spaces": ["fast"]}, "it has tablespaces, fast"),
+        ({"follows": True}, "it is a replica of another server"),
+        ({"superuser": "admin"}, "its bootstrap superuser is admin"),
+        ({"spaces": ["fast"]}, "it has tablespaces (fast)"),
         ({"prepared": 2}, "2 prepared transaction"),
         (
             {"settings": {"shared_preload_libraries": "timescaledb, pg_stat_statements"}},
-            "it loads pg_stat_statements, timescaledb. Let the site have that: postgresql_parameters: "
+            "it preloads pg_stat_statements, timescaledb. Declare this for the site: postgresql_parameters: "
             "{shared_preload_libraries: 'pg_stat_statements,pgaudit,timescaledb'}",
         ),
     ],

@@ -42,13 +42,13 @@ GOOD = {"backups": [full_backup(9), full_backup(3)]}
         pytest.param(report({"a": {"backups": [full_backup(7.9)]}}), [], id="late, within the grace period"),
         pytest.param(
             report({"a": {"backups": [full_backup(8.5)]}, "b": GOOD}),
-            ["the newest copy in store a is 8.5 h old, one is due every 6 h"],
+            ["the latest backup in store a is 8.5 h old; one is due every 6 h"],
             id="backup overdue",
         ),
-        pytest.param(report({"a": {"backups": []}}), ["store a has no copy"], id="no backup"),
+        pytest.param(report({"a": {"backups": []}}), ["store a has no backup"], id="no backup"),
         pytest.param(
             report({"a": {"backups": [full_backup(1, type="incr")]}}),
-            ["store a has no copy"],
+            ["store a has no backup"],
             id="only an incremental backup",
         ),
         pytest.param(
@@ -58,22 +58,22 @@ GOOD = {"backups": [full_backup(9), full_backup(3)]}
         ),
         pytest.param(
             report({"a": {"backups": [full_backup(1, error=True)]}}),
-            ["the newest copy in store a, 20270115-080000F, holds damaged pages"],
+            ["the latest backup in store a, 20270115-080000F, has damaged pages"],
             id="corrupt pages",
         ),
         pytest.param(
             report({"a": GOOD}, missed={"a": {"since": 0, "file": "000000010000000000000005"}}),
             [
-                "store a misses WAL from 000000010000000000000005 on (1970-01-01 00:00:00 UTC); "
-                "its next copy makes it whole"
+                "store a is missing WAL starting at 000000010000000000000005 (1970-01-01 00:00:00 UTC); "
+                "its next backup makes it healthy again"
             ],
             id="WAL gap in one store",
         ),
         pytest.param(
             report({"a": GOOD}, gap="000000010000000000000005"),
             [
-                "no store has WAL segment 000000010000000000000005: no restore leads from a copy before it to a time "
-                "after it, until a copy is made behind it"
+                "no store has WAL segment 000000010000000000000005: an earlier backup cannot be recovered past this "
+                "gap; this is reported until a backup is taken after the gap"
             ],
             id="WAL gap in all stores",
         ),
@@ -85,7 +85,7 @@ GOOD = {"backups": [full_backup(9), full_backup(3)]}
         pytest.param(report({"a": GOOD}, waiting=3, waiting_seconds=299), [], id="archive backlog within the RPO"),
         pytest.param(
             report({"a": GOOD}, waiting=9, waiting_seconds=301),
-            ["9 WAL files wait to be archived, the oldest for 301 s"],
+            ["9 WAL files are queued for archiving, the oldest for 301 s"],
             id="archive backlog exceeds the RPO",
         ),
     ],
@@ -100,17 +100,17 @@ def test_judge_reports_backup_and_wal_archive_problems(backup_report: dict[str, 
         pytest.param({"a": GOOD}, "", id="recent backup"),
         pytest.param({"a": {"error": "down"}, "b": GOOD}, "", id="one store down"),
         pytest.param({"a": {"backups": [full_backup(30)]}, "b": GOOD}, "", id="one store outdated"),
-        pytest.param({}, "no store has a sound copy", id="no store"),
-        pytest.param({"a": {"error": "down"}}, "no store has a sound copy", id="all stores down"),
+        pytest.param({}, "no store has an intact backup", id="no store"),
+        pytest.param({"a": {"error": "down"}}, "no store has an intact backup", id="all stores down"),
         pytest.param(
-            {"a": {"backups": [full_backup(1, error=True)]}}, "no store has a sound copy", id="corrupt backup"
+            {"a": {"backups": [full_backup(1, error=True)]}}, "no store has an intact backup", id="corrupt backup"
         ),
         pytest.param(
             {
                 "a": {"backups": [full_backup(30), full_backup(9)]},
                 "b": {"backups": [full_backup(1, error=True), full_backup(2, type="incr")]},
             },
-            "the newest copy of all stores is 9.0 h old, one is due every 6 h",
+            "the latest backup in any store is 9.0 h old; one is due every 6 h",
             id="latest valid backup too old",
         ),
     ],
@@ -174,7 +174,7 @@ def pgbackrest_info(*stores: tuple[int, list[tuple[int, int]]]) -> list[dict[str
         pytest.param(
             pgbackrest_info((99, []), (99, [])),
             ["postgresql/unseen"],
-            "no backup store answers (code 99",
+            "no backup store responds (code 99",
             id="all stores down",
         ),
         pytest.param(

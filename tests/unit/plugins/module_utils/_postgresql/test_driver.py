@@ -23,7 +23,7 @@ class Module:
     ("error", "message"),
     [
         (Failed("no space"), "postgresql: no space"),
-        (driver.Error("server closed\n"), "postgresql: the session broke off: server closed"),
+        (driver.Error("server closed\n"), "postgresql: the database session failed: server closed"),
     ],
 )
 def test_error_fails_the_module_with_a_prefixed_message(

@@ -49,12 +49,12 @@ ASYNC_REPLICAS = [replace(B, role="replica"), replace(C, role="replica")]
         pytest.param(with_(replace(C, state="stopped")), "c", [], id="PostgreSQL is stopped on the member to stop"),
         pytest.param(with_(replace(A, state="starting")), "a", [], id="the leader to stop is not running"),
         (with_(replace(C, state="starting")), "b", ["c is starting, not running"]),
-        (with_(replace(C, streaming=False)), "b", ["c does not stream"]),
+        (with_(replace(C, streaming=False)), "b", ["c is not streaming"]),
         (with_(replace(C, timeline=2)), "b", ["c is on timeline 2, the leader on 3"]),
         (
             with_(replace(C, position=80 * MB)),
             "b",
-            [f"c lags by {20 * MB} bytes, and {16 * MB} is the limit"],
+            [f"c lags by {20 * MB} bytes (limit: {16 * MB})"],
         ),
         (with_(replace(C, position=None)), "b", ["the lag of c is unknown"]),
         (with_(replace(C, paused=True)), "b", ["replay is paused on c"]),
@@ -64,29 +64,29 @@ ASYNC_REPLICAS = [replace(B, role="replica"), replace(C, role="replica")]
             ["d is down: its address does not answer"],
         ),
         (with_(Member("d", state="running")), "b", ["d is not in the cluster (it is down, or never joined)"]),
-        (with_(pause=True), "b", ["Patroni is paused: nobody takes over when the leader dies"]),
-        (with_(error="HTTP 502"), "b", ["the cluster can't be read: HTTP 502"]),
-        (with_(*ASYNC_REPLICAS), "b", ["there is no synchronous standby: a commit is on one member only"]),
+        (with_(pause=True), "b", ["Patroni is paused, so there is no automatic failover"]),
+        (with_(error="HTTP 502"), "b", ["cannot read the cluster state: HTTP 502"]),
+        (with_(*ASYNC_REPLICAS), "b", ["there is no synchronous standby: commits are acknowledged by one member only"]),
         (with_(*ASYNC_REPLICAS, synchronous=False), "b", []),
         (with_(*ASYNC_REPLICAS, synchronous=False), "a", []),
         (
             with_(*ASYNC_REPLICAS),
             "a",
             [
-                "there is no synchronous standby: a commit is on one member only",
-                "a leads, and no standby could take over",
+                "there is no synchronous standby: commits are acknowledged by one member only",
+                "a is the leader, and no standby is eligible for a switchover",
             ],
         ),
         pytest.param(
             with_(replace(B, failover=False), replace(C, failover=False)),
             "a",
-            ["a leads, and no standby could take over"],
+            ["a is the leader, and no standby is eligible for a switchover"],
             id="all standbys are tagged nofailover",
         ),
         pytest.param(
             with_(replace(A, role="replica", streaming=True)),
             "b",
-            ["no member is the one leader", "the lag of a is unknown", "the lag of c is unknown"],
+            ["the cluster does not have exactly one leader", "the lag of a is unknown", "the lag of c is unknown"],
             id="no leader",
         ),
         (State({"a": A}), "a", []),
@@ -97,8 +97,8 @@ ASYNC_REPLICAS = [replace(B, role="replica"), replace(C, role="replica")]
             "a",
             [
                 "b is down: refused",
-                "there is no synchronous standby: a commit is on one member only",
-                "a leads, and no standby could take over",
+                "there is no synchronous standby: commits are acknowledged by one member only",
+                "a is the leader, and no standby is eligible for a switchover",
             ],
             id="all reasons are reported",
         ),
@@ -195,11 +195,11 @@ class FakeClient(Client):
         self.answers = {**{(url, "/patroni"): response for url, response in statuses.items()}}
         self.answers |= {(url, "/cluster"): cluster for url in statuses} | {(url, "/config"): {} for url in statuses}
         self.outcome = outcome
-        self.asked: list[tuple[str, str, object]] = []
+        self.requests: list[tuple[str, str, object]] = []
 
     def request(self, url: str, path: str, *, method: str = "GET", body: object = None, **_: Any) -> Any:
         if method == "POST":
-            self.asked.append((url, path, body))
+            self.requests.append((url, path, body))
             if self.outcome:
                 raise self.outcome
             return ""
@@ -236,7 +236,7 @@ def test_renamed_hosts_are_matched_to_members_by_address(restarted: tuple[str, .
     assert state.is_leader("pg1")
     adapter.switch_over("pg1", "pg2")
     candidate = "pg2" if restarted else "db2"
-    assert client.asked == [("https://10.0.0.1:8008", "/switchover", {"leader": "db1", "candidate": candidate})]
+    assert client.requests == [("https://10.0.0.1:8008", "/switchover", {"leader": "db1", "candidate": candidate})]
     assert {name for name in state.members if adapter.overdue(name)} == {"pg1", "pg2", "pg3"} - set(restarted)
 
 
@@ -254,7 +254,7 @@ def test_renamed_hosts_are_matched_to_members_by_address(restarted: tuple[str, .
 def test_switchover_with_unknown_outcome_is_not_a_failure(outcome: Exception | None, refused: bool) -> None:
     adapter = Adapter(FakeClient({}, {"https://a": {}}, outcome), {"a": "https://a"}, 1)
     if refused:
-        with pytest.raises(Failed, match="did not carry out /switchover"):
+        with pytest.raises(Failed, match="Patroni request /switchover failed"):
             adapter.switch_over("a", "b")
     else:
         adapter.switch_over("a", "b")

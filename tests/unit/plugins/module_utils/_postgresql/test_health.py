@@ -78,7 +78,7 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
         ),
         pytest.param(
             cluster(b={"role": "leader", "state": "running", "timeline": 4}),
-            ["2 leaders: data-a1, data-b1", "no synchronous standby: a commit is on one member only"],
+            ["2 leaders: data-a1, data-b1", "no synchronous standby: commits are acknowledged by one member only"],
             id="two leaders",
         ),
         pytest.param(
@@ -86,7 +86,7 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
             [
                 "data-b1 is stopped, not streaming",
                 "the lag of data-b1 is unknown",
-                "no synchronous standby: a commit is on one member only",
+                "no synchronous standby: commits are acknowledged by one member only",
             ],
             id="a standby that is down",
         ),
@@ -99,7 +99,7 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
             id="a standby in archive recovery",
         ),
         pytest.param(
-            cluster(b={"state": None, "lag": None}), ["data-b1 is in no known state, not streaming"], id="no state"
+            cluster(b={"state": None, "lag": None}), ["data-b1 is in an unknown state, not streaming"], id="no state"
         ),
         pytest.param(
             cluster(b={"timeline": 2}), ["data-b1 is on timeline 2, the leader on 3"], id="on another timeline"
@@ -114,7 +114,7 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
                     "pending_restart_reason": {"max_connections": {"old_value": "100", "new_value": "200"}},
                 }
             ),
-            ["data-b1 has to be restarted for parameters that were changed"],
+            ["data-b1 has a pending restart for changed parameters"],
             id="pending restart",
         ),
         pytest.param(
@@ -124,21 +124,21 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
         ),
         pytest.param(
             cluster(members=[*cluster()["members"], standby("data-d1")]),
-            ["data-d1 is a member, and nobody declared it"],
+            ["data-d1 is a member but is not declared"],
             id="an undeclared member",
         ),
         pytest.param(
             cluster(b={"role": "replica"}),
-            ["no synchronous standby: a commit is on one member only"],
+            ["no synchronous standby: commits are acknowledged by one member only"],
             id="no synchronous standby",
         ),
-        pytest.param(cluster(pause=True), ["Patroni is paused: nobody takes over when the leader dies"], id="paused"),
+        pytest.param(cluster(pause=True), ["Patroni is paused, so there is no automatic failover"], id="paused"),
         pytest.param(
             {},
             [
                 "0 leaders: nobody",
                 *(f"{name} is not a member of the cluster (it is down, or never joined)" for name in NAMES),
-                "no synchronous standby: a commit is on one member only",
+                "no synchronous standby: commits are acknowledged by one member only",
             ],
             id="an empty response",
         ),
@@ -192,13 +192,13 @@ def test_settings_are_compared_in_the_units_of_the_server() -> None:
         (
             ProbeResult(replica=True, settings={"max_connections": "200", "data_checksums": "on"}),
             False,
-            ["pool leads to a replica, not to a leader"],
+            ["pool routes to a replica, not to a leader"],
         ),
         (
             ProbeResult(replica=False, settings={"max_connections": "100"}),
             True,
             [
-                "pool leads to a leader, not to a replica",
+                "pool routes to a leader, not to a replica",
                 "pool: data_checksums is None, not 'on'",
                 "pool: max_connections is '100', not '200'",
             ],

@@ -152,7 +152,7 @@ def test_lost_patch_response_is_verified_without_a_second_patch(written: bool) -
     if written:
         assert cluster.reconcile(RAISED).plan.changes
     else:
-        with pytest.raises(NotConvergedError, match="did not show the new configuration"):
+        with pytest.raises(NotConvergedError, match="did not report the new configuration"):
             cluster.reconcile(RAISED)
     assert [call[0] for call in cluster.calls].count("PATCH") == 1
 
@@ -183,7 +183,7 @@ def test_wrong_password_fails_at_once() -> None:
 def test_reconcile_times_out_if_a_member_keeps_the_old_configuration() -> None:
     cluster = Cluster([A, B], CURRENT)
     cluster.lag[B] = 1000
-    with pytest.raises(NotConvergedError, match="https://b:8008 did not show the new configuration within 20 s"):
+    with pytest.raises(NotConvergedError, match="https://b:8008 did not report the new configuration within 20 s"):
         cluster.reconcile(RAISED)
 
 

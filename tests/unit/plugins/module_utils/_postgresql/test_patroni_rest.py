@@ -129,10 +129,10 @@ def test_request_sends_basic_auth_and_json_body_and_ignores_proxy(
     ("status", "pattern"),
     [
         (401, "wrong user name or password"),
-        (403, "may not do that"),
-        (409, "same moment"),
+        (403, "is not permitted"),
+        (409, "concurrently"),
         (502, "not initialized"),
-        (503, "gone"),
+        (503, "missing from the DCS"),
         (500, "HTTP 500"),
     ],
 )

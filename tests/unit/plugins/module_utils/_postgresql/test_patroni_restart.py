@@ -104,7 +104,7 @@ class Cluster:
         self.members[name] = replace(B, name=name)  # demoted and restarted
         self.members[successor] = replace(self.members[successor], role="leader", streaming=False)
 
-    def carry_out(self) -> list[str]:
+    def apply(self) -> list[str]:
         clock = wait.Clock(lambda: self.now, lambda seconds: setattr(self, "now", self.now + seconds))
         return patroni_restart.rolling_restart(self, lambda _: Lock(), 10, clock)
 
@@ -132,20 +132,20 @@ class Lock:
 )
 def test_rolling_restart_runs_in_order_and_is_idempotent(changes: dict[str, tuple[str, str]], steps: list[str]) -> None:
     cluster = Cluster(*(restart_pending(member, **changes) for member in (A, B, C)))
-    assert cluster.carry_out() == steps
+    assert cluster.apply() == steps
     assert not any(member.pending_restart for member in cluster.members.values())
-    assert cluster.carry_out() == []
+    assert cluster.apply() == []
 
 
 def test_rolling_restart_fails_if_still_pending_after_three_restarts() -> None:
-    with pytest.raises(Failed, match="b still waits for a restart after 3 of them"):
-        Cluster(A, restart_pending(B, **RESIZED), C, stubborn=True).carry_out()
+    with pytest.raises(Failed, match="b still has a pending restart after 3 restarts"):
+        Cluster(A, restart_pending(B, **RESIZED), C, stubborn=True).apply()
 
 
 def test_guard_refusal_leaves_the_restart_pending_for_the_next_run() -> None:
     cluster = Cluster(A, restart_pending(B, **RAISED), replace(C, state="stopped"))
     with pytest.raises(guard.Refused, match="c is stopped"):
-        cluster.carry_out()
+        cluster.apply()
     assert cluster.members["b"].pending_restart
 
 

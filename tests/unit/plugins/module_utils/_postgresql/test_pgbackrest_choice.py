@@ -34,8 +34,8 @@ def test_parse_time_converts_the_time_zone_to_utc(text: str, utc: str) -> None:
 @pytest.mark.parametrize(
     ("text", "reason"),
     [
-        ("2026-11-21 14:03:00", r"no time zone; write 2026-11-21 14:03:00\+00:00"),
-        ("yesterday", "is no time"),
+        ("2026-11-21 14:03:00", r"no time zone; use 2026-11-21 14:03:00\+00:00"),
+        ("yesterday", "is not a valid time"),
         ("2026-13-21 14:03:00Z", "does not exist"),
         ("2026-11-21 25:03:00Z", "does not exist"),
     ],
@@ -63,11 +63,11 @@ def test_parse_target_accepts_latest_time_xid_and_name(arguments: dict[str, Any]
     ("arguments", "reason"),
     [
         ({"time": "2026-11-21 12:00:01Z"}, "in the future"),
-        ({"time": "2026-11-21 11:00Z", "xid": "812"}, "time and xid: give one"),
-        ({"xid": "many"}, "no transaction"),
-        ({"xid": "2"}, "no transaction"),
+        ({"time": "2026-11-21 11:00Z", "xid": "812"}, "time and xid: specify only one"),
+        ({"xid": "many"}, "not a transaction ID"),
+        ({"xid": "2"}, "not a transaction ID"),
         ({"name": "a'b"}, "quotes"),
-        ({"exclusive": True}, "goes with time or xid"),
+        ({"exclusive": True}, "only valid with time or xid"),
     ],
 )
 def test_parse_target_rejects_invalid_recovery_targets(arguments: dict[str, Any], reason: str) -> None:
@@ -131,9 +131,9 @@ def test_chosen_backup_is_in_the_history_of_the_target_timeline(
 
 
 def test_corrupt_backup_is_chosen_only_by_label() -> None:
-    stock = choice.Catalog(REACHABLE, (backup("A", 100), backup("B", 200, damaged=True)))
-    assert choice.select_backup(choice.Target(), stock).label == "A"
-    assert choice.select_backup(choice.Target(), stock, "B").label == "B"
+    catalog = choice.Catalog(REACHABLE, (backup("A", 100), backup("B", 200, damaged=True)))
+    assert choice.select_backup(choice.Target(), catalog).label == "A"
+    assert choice.select_backup(choice.Target(), catalog, "B").label == "B"
 
 
 def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
@@ -142,7 +142,7 @@ def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
 
 
 @pytest.mark.parametrize(
-    ("target", "stock", "label", "reason"),
+    ("target", "catalog", "label", "reason"),
     [
         (
             at(50),
@@ -154,7 +154,7 @@ def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
             at(150),
             choice.Catalog(FIRST_UNREACHABLE, BACKUPS[:2]),
             None,
-            "no backup in the repositories.*repository 1: .Host",
+            "no backup in the readable repositories.*repository 1: .Host",
         ),
         (
             at(150),
@@ -163,26 +163,31 @@ def test_parse_history_reads_the_branch_point_of_each_older_timeline() -> None:
             "no repository can be read: repository 1: .Host",
         ),
         (at(150), choice.Catalog((), ()), None, "none is configured"),
-        (choice.Target(), choice.Catalog(REACHABLE, BACKUPS), "Z", "there is no backup Z; there are D, C, B, A"),
+        (
+            choice.Target(),
+            choice.Catalog(REACHABLE, BACKUPS),
+            "Z",
+            "backup Z does not exist; available backups: D, C, B, A",
+        ),
         (
             choice.Target(),
             choice.Catalog(REACHABLE, (backup("A", 100, damaged=True),)),
             None,
-            "damaged pages in A; .*name it",
+            "damaged pages in A; .*select it",
         ),
         (
             choice.Target(),
             choice.Catalog(REACHABLE, BACKUPS[3:4], {"77": SECOND}),
             None,
-            r"no way leads to the newest state from C \(timeline 1\)",
+            r"\(the latest state\) is not reachable from C \(timeline 1\)",
         ),
     ],
 )
 def test_choose_explains_why_no_backup_is_usable(
-    target: choice.Target, stock: choice.Catalog, label: str | None, reason: str
+    target: choice.Target, catalog: choice.Catalog, label: str | None, reason: str
 ) -> None:
     with pytest.raises(Failed, match=reason):
-        choice.select_backup(target, stock, label)
+        choice.select_backup(target, catalog, label)
 
 
 INFO = [
@@ -215,17 +220,17 @@ INFO = [
 
 
 def test_parse_info_reads_repositories_archives_and_backups() -> None:
-    stock = choice.parse_info(json.dumps(INFO), "lab")
-    assert [repository.problem for repository in stock.repositories] == ["", "[CryptoError] wrong key", ""]
-    assert stock.repositories[0].newest_wal == {"77": "00000001000000000000000A"}
-    assert stock.repositories[0].archives["77"] == ["17-1"]
-    (found,) = stock.backups
+    catalog = choice.parse_info(json.dumps(INFO), "lab")
+    assert [repository.problem for repository in catalog.repositories] == ["", "[CryptoError] wrong key", ""]
+    assert catalog.repositories[0].newest_wal == {"77": "00000001000000000000000A"}
+    assert catalog.repositories[0].archives["77"] == ["17-1"]
+    (found,) = catalog.backups
     assert (found.label, found.repo, found.stop, found.size, found.timeline, found.system, found.end) == (
         "20261121-120629F", 1, 20, 4242, 2, "77", 0x7000100
     )  # fmt: skip
 
 
-@pytest.mark.parametrize(("text", "reason"), [("oops", "no JSON"), ("[]", "knows the stanza 'lab'")])
+@pytest.mark.parametrize(("text", "reason"), [("oops", "not JSON"), ("[]", "has the stanza 'lab'")])
 def test_parse_info_rejects_invalid_json_and_a_missing_stanza(text: str, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
         choice.parse_info(text, "lab")

@@ -107,7 +107,7 @@ def test_missing_info_file_is_restored_from_its_copy() -> None:
 
 def test_repository_with_an_unknown_passphrase_fails_unchanged() -> None:
     repo = repository(("stranger", "stranger"))
-    with pytest.raises(Failed, match=r"store a: archive/lab/archive\.info: no passphrase of the secret opens it"):
+    with pytest.raises(Failed, match=r"store a: archive/lab/archive\.info: no passphrase of the secret decrypts it"):
         keys.ensure(repo, Passphrases("new", "old"), check=False)
     assert repo.open_to == [("stranger", "stranger")] * 2
 
@@ -125,11 +125,11 @@ def test_missing_new_and_still_valid_old_passphrases_are_reported() -> None:
     assert [
         problem.rpartition(": ")[2]
         for problem in keys.check_accepted(repository(("old", "old")), Passphrases("old", "new"))
-    ] == ["a passphrase that should open it does not"] * 2
+    ] == ["a required passphrase does not decrypt it"] * 2
     assert [
         problem.rpartition(": ")[2]
         for problem in keys.check_retired(repository(("new", "old")), Passphrases("new", "", "old"))
-    ] == ["the old passphrase still opens it"] * 2
+    ] == ["the old passphrase still decrypts it"] * 2
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def test_get_returns_the_content_or_none_if_it_cannot_be_decrypted(
     ("result", "reason"),
     [
         (CommandResult(42, "", "ERROR: [042]: no host"), r"store a: backup/lab/backup\.info: ERROR: .042.: no host"),
-        (CommandResult(0, f"{TEXT}\ufffd", ""), "holds what is no text"),
+        (CommandResult(0, f"{TEXT}\ufffd", ""), "content is not valid text"),
     ],
 )
 def test_get_raises_on_other_errors_and_on_non_text_content(
@@ -175,5 +175,5 @@ def test_backup_lock_times_out_while_a_backup_is_running(tmp_path: Path, monkeyp
         pass
     with (tmp_path / "run.lock").open("a") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        with pytest.raises(Failed, match="a copy is being made"), keys.backup_lock(0):
+        with pytest.raises(Failed, match="a backup has been running"), keys.backup_lock(0):
             pass

@@ -41,15 +41,15 @@ def test_outgrown_lists_settings_lower_than_the_wal_requires(running: dict[str, 
         (
             "FATAL:  recovery ended before configured recovery target was reached",
             choice.Target("time", "2026-11-21 11:00:00.000000+0000"),
-            "the WAL of the repositories ends before time",
+            "the archived WAL ends before time",
         ),
         (
             "FATAL:  recovery ended before configured recovery target was reached",
             choice.Target("name", "x"),
-            "name x is nowhere in the WAL",
+            "name x was not found in the WAL",
         ),
         ("LOG: a\nFATAL:  could not locate required checkpoint record", choice.Target(), "could not locate required"),
-        ("", choice.Target(), "the server said nothing"),
+        ("", choice.Target(), "the server logged nothing"),
     ],
 )
 def test_judge_explains_why_recovery_ended(log: str, target: choice.Target, reason: str) -> None:
@@ -60,8 +60,8 @@ def test_judge_explains_why_recovery_ended(log: str, target: choice.Target, reas
     ("newest", "timeline", "expected"),
     [
         pytest.param("00000001000000000000000E", 0, "", id="all WAL replayed"),
-        pytest.param("00000001000000000000000F", 0, "the segment after it is missing", id="a later segment"),
-        pytest.param("00000002000000000000000E", 0, "go on until 00000002", id="a later timeline in one store"),
+        pytest.param("00000001000000000000000F", 0, "the next segment is missing", id="a later segment"),
+        pytest.param("00000002000000000000000E", 0, "have WAL up to 00000002", id="a later timeline in one store"),
         pytest.param("00000002000000000000000E", 1, "", id="the requested timeline"),
         pytest.param("", 0, "", id="no WAL at all"),
     ],

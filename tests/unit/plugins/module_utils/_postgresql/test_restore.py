@@ -16,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore as rules
 
 BACKUP = choice.Backup("A", 1, "full", 90, 100, 1_000_000, 1, damaged=False, system="77")
-STOCK = choice.Catalog((choice.Repository(1, "", {"77": "000000010000000000000005"}),), (BACKUP,))
+CATALOG = choice.Catalog((choice.Repository(1, "", {"77": "000000010000000000000005"}),), (BACKUP,))
 NAMES = ("a1", "b1", "c1")
 FREE_BYTES = 10_000_000_000
 
@@ -53,7 +53,7 @@ def test_member_with_the_newest_data_is_preserved_for_rollback(
 
 
 def test_new_restore_selects_a_backup_and_a_member() -> None:
-    operation = rules.plan(ALL, NAMES, "a1", choice.Target(), STOCK)
+    operation = rules.plan(ALL, NAMES, "a1", choice.Target(), CATALOG)
     assert (operation.host, operation.backup, operation.phase, operation.keep) == ("b1", BACKUP, "fetch", False)
     assert operation.newest_wal == {"1": "000000010000000000000005"}
 
@@ -69,8 +69,8 @@ def test_rerun_resumes_an_interrupted_restore_in_the_same_phase(phase: str) -> N
 )
 def test_different_target_is_refused_while_a_restore_is_in_progress(phase: str, advice: str) -> None:
     statuses = (ALL[0], replace(ALL[1], operation=in_progress(phase)), ALL[2])
-    with pytest.raises(Failed, match=f"xid 9 was begun on b1 .*{advice}"):
-        rules.plan(statuses, NAMES, None, choice.Target(), STOCK)
+    with pytest.raises(Failed, match=f"xid 9 is in progress on b1 .*{advice}"):
+        rules.plan(statuses, NAMES, None, choice.Target(), CATALOG)
 
 
 @pytest.mark.parametrize(
@@ -88,14 +88,14 @@ def test_unreachable_member_full_disk_or_two_restores_block_the_plan(
     statuses: tuple[rules.MemberState, ...], reason: str
 ) -> None:
     with pytest.raises(Failed, match=reason):
-        rules.plan(statuses, NAMES, "a1", choice.Target(), STOCK)
+        rules.plan(statuses, NAMES, "a1", choice.Target(), CATALOG)
 
 
 def test_mount_point_blocks_a_restore_only_if_old_data_must_be_kept() -> None:
     statuses = tuple(replace(member, mounted=True) for member in ALL)
-    assert rules.plan(statuses, NAMES, "a1", choice.Target(), STOCK).host == "b1"
+    assert rules.plan(statuses, NAMES, "a1", choice.Target(), CATALOG).host == "b1"
     with pytest.raises(Failed, match="a1: the data directory is a mount point"):
-        rules.plan(statuses[:1], NAMES[:1], "a1", choice.Target(), STOCK)
+        rules.plan(statuses[:1], NAMES[:1], "a1", choice.Target(), CATALOG)
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_operation_record_round_trips_and_invalid_record_is_rejected(tmp_path: P
     assert rules.read(path) == operation
     assert operation.seconds == {"fetch": 1.3}
     path.write_text("{}", encoding="utf-8")
-    with pytest.raises(Failed, match="can't be read"):
+    with pytest.raises(Failed, match="cannot read the restore record"):
         rules.read(path)
 
 

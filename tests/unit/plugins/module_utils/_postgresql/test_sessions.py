@@ -49,6 +49,6 @@ def test_reconnect_during_the_quiet_period_extends_the_wait() -> None:
 
 def test_session_summary_counts_connections_by_user_and_source() -> None:
     assert describe(parse_clients(CLIENTS)[:2] + parse_activity(ACTIVITY)[1:]) == (
-        "app_a 2 times from 10.77.3.101 (orders) at the pooler, "
-        "replicator 1 times from 10.77.2.11 (data-b1) at the server"
+        "app_a with 2 connection(s) from 10.77.3.101 (orders) to the pooler, "
+        "replicator with 1 connection(s) from 10.77.2.11 (data-b1) to the server"
     )

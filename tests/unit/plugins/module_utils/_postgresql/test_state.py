@@ -116,7 +116,7 @@ def test_plan_creates_roles_database_and_grants_on_an_empty_server() -> None:
         ],
     )
     statements = plan(EMPTY_SERVER, desired, verifier=lambda _: "VERIFIER")
-    assert [(item.database, item.sql, item.alone) for item in statements] == [
+    assert [(item.database, item.sql, item.autocommit) for item in statements] == [
         (None, 'CREATE ROLE "orders"', False),
         (None, 'CREATE ROLE "app" WITH LOGIN CONNECTION LIMIT 40', False),
         (None, "ALTER ROLE \"app\" PASSWORD 'VERIFIER'", False),
@@ -596,7 +596,7 @@ def test_absent_databases_and_roles_are_dropped() -> None:
 
 def test_dropping_a_database_with_tables_requires_drop_data() -> None:
     server = _with({"user_objects": 7})
-    with pytest.raises(DesiredError, match=r"databases\.d: shall be absent, but holds 7 tables.*drop_data: true"):
+    with pytest.raises(DesiredError, match=r"databases\.d: is declared absent, but contains 7 tables.*drop_data: true"):
         _sql(server, _removal({"d": ABSENT}))
     assert _sql(server, _removal({"d": {**ABSENT, "drop_data": True}})) == ['DROP DATABASE "d" WITH (FORCE)']
 
@@ -605,7 +605,9 @@ def test_invalid_database_is_dropped_but_closed_one_needs_drop_data() -> None:
     half_dropped = _server(databases={"d": _database(half_dropped=True, connection_limit=-2)}, contents={})
     assert _sql(half_dropped, _removal({"d": ABSENT})) == ['DROP DATABASE "d" WITH (FORCE)']
     closed = _server(databases={"d": _database(closed=True, template=True)}, contents={})
-    with pytest.raises(DesiredError, match=r"databases\.d: shall be absent, but takes no connections.*drop_data: true"):
+    with pytest.raises(
+        DesiredError, match=r"databases\.d: is declared absent, but does not allow connections.*drop_data: true"
+    ):
         _sql(closed, _removal({"d": ABSENT}))
     assert _sql(closed, _removal({"d": {**ABSENT, "drop_data": True}})) == [
         'ALTER DATABASE "d" IS_TEMPLATE false',
@@ -633,7 +635,7 @@ def test_role_used_in_an_invalid_database_is_dropped_only_with_it() -> None:
     broken = {"d": _database(half_dropped=True)}
     server = _server(databases=broken, contents={}, dependencies={"r": {("d", "a"): 1}})
     with pytest.raises(
-        DesiredError, match=r"roles\.r: shall be absent, but has a part in database d, which nobody can"
+        DesiredError, match=r"roles\.r: is declared absent, but has dependencies in the inaccessible database d"
     ):
         _sql(server, _removal(None, {"r": ABSENT}))
     assert _sql(server, _removal({"d": ABSENT}, {"r": ABSENT})) == ['DROP DATABASE "d" WITH (FORCE)', 'DROP ROLE "r"']
@@ -641,7 +643,7 @@ def test_role_used_in_an_invalid_database_is_dropped_only_with_it() -> None:
 
 def test_role_that_owns_objects_is_dropped_only_with_their_database() -> None:
     server = _server(dependencies={"r": {("d", "o"): 3}})
-    with pytest.raises(DesiredError, match=r"roles\.r: shall be absent, but owns 3 objects in database d.*REASSIGN"):
+    with pytest.raises(DesiredError, match=r"roles\.r: is declared absent, but owns 3 objects in database d.*REASSIGN"):
         _sql(server, _removal(None, {"r": ABSENT}))
     assert _sql(server, _removal({"d": ABSENT}, {"r": ABSENT}))[0] == 'DROP DATABASE "d" WITH (FORCE)'
 
@@ -655,12 +657,12 @@ def test_role_that_owns_objects_is_dropped_only_with_their_database() -> None:
         (
             _server(databases={"d": _database(half_dropped=True)}, contents={}),
             _desired({}),
-            "databases.d: somebody began to drop it, and that was cut off: nobody can open it again. Declare it once",
+            "databases.d: an interrupted DROP DATABASE left it permanently unusable. Declare it once",
         ),
         (
             _server(databases={"d": _database(closed=True)}, contents={}),
             _desired({}),
-            'databases.d: takes no connections; ALTER DATABASE "d" ALLOW_CONNECTIONS true opens it',
+            'databases.d: does not allow connections; enable them with ALTER DATABASE "d" ALLOW_CONNECTIONS true',
         ),
         (
             _server(),
@@ -680,13 +682,13 @@ def test_role_that_owns_objects_is_dropped_only_with_their_database() -> None:
         (
             _server(),
             _desired({"extensions": ["postgis"]}),
-            "databases.d.extensions.postgis: not available on the server; name its package in postgresql_packages."
+            "databases.d.extensions.postgis: not available on the server; add its package to postgresql_packages."
             " Available: pg_trgm, plp",
         ),
         (
             _server(),
             _desired({"extensions": {"pg_trgm": {"version": "9"}}}),
-            "databases.d.extensions.pg_trgm.version: 9 is not available; there are 1.5, 1.6",
+            "databases.d.extensions.pg_trgm.version: 9 is not available; available versions: 1.5, 1.6",
         ),
         (
             _server(),
@@ -697,7 +699,7 @@ def test_role_that_owns_objects_is_dropped_only_with_their_database() -> None:
         (
             _server(),
             parse({}, {"a": {"member_of": ["b"]}, "b": {"member_of": ["a"]}}, []),
-            "roles: a -> b -> a are members of each other in a circle",
+            "roles: a -> b -> a form a membership cycle",
         ),
         (
             _server(),
@@ -708,7 +710,7 @@ def test_role_that_owns_objects_is_dropped_only_with_their_database() -> None:
         (
             _server(roles={"postgres": ActualRole(Attributes(login=True))}),
             parse({}, {}, []),
-            "user: postgres is no superuser",
+            "user: postgres is not a superuser",
         ),
         (
             _server(),
@@ -744,15 +746,15 @@ TRIGRAMS = {"pg_trgm": frozenset(("1.5", "1.6"))}
             {"m1": Capabilities(TRIGRAMS), "m2": Capabilities({}, frozenset(["de_DE.UTF-8"])), "m3": Capabilities({})},
             {"locale": "de_DE.UTF-8", "extensions": ["pg_trgm"]},
             [
-                "databases.new.locale: de_DE.UTF-8 is unknown to PostgreSQL on m2; name locales-all in "
+                "databases.new.locale: de_DE.UTF-8 is unknown to PostgreSQL on m2; add locales-all to "
                 "postgresql_packages",
-                "databases.new.extensions.pg_trgm: not available on m2, m3; name its package in postgresql_packages",
+                "databases.new.extensions.pg_trgm: not available on m2, m3; add its package to postgresql_packages",
             ],
         ),
         (
             {"m1": Capabilities(TRIGRAMS), "m2": Capabilities({"pg_trgm": frozenset(["1.5"])})},
             {"extensions": {"pg_trgm": {"version": "1.6"}}},
-            ["databases.new.extensions.pg_trgm.version: 1.6 is not available on m2; there are 1.5"],
+            ["databases.new.extensions.pg_trgm.version: 1.6 is not available on m2; available versions: 1.5"],
         ),
     ],
 )

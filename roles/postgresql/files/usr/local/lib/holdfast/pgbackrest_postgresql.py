@@ -83,7 +83,7 @@ def plan_store_retention(held: Mapping[str, Any], now: float, days: int) -> tupl
     return [label for expired, _ in plans for label in expired], max(wal_retention for _, wal_retention in plans)
 
 
-def foreign_cluster(held: Mapping[str, Any], system: str, given_up: Mapping[str, Any]) -> str:
+def foreign_cluster(held: Mapping[str, Any], system: str, confirmed: Mapping[str, Any]) -> str:
     """Return the cluster that this one would replace in a store without confirmed data loss, or an empty string.
 
     That is the cluster of the latest backup. A cluster that the store already knows was restored on purpose.
@@ -93,7 +93,7 @@ def foreign_cluster(held: Mapping[str, Any], system: str, given_up: Mapping[str,
         return ""
     latest = max(held["backup"], key=lambda backup: backup["timestamp"]["stop"])
     other = systems[latest["database"]["id"]]
-    return "" if other in given_up else other
+    return "" if other in confirmed else other
 
 
 def gap(names: Iterable[str], start: str) -> str:
@@ -482,11 +482,11 @@ def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) 
     """Format the metrics of the last run in the Prometheus text format, for a textfile collector."""
     gauges: list[tuple[str, str, Callable[[Mapping[str, Any]], Any]]] = [
         ("success", "Whether the newest attempt worked", lambda entry: int("error" not in entry)),
-        ("finished_timestamp_seconds", "When the newest copy was finished", lambda entry: entry.get("stop")),
+        ("finished_timestamp_seconds", "When the latest backup finished", lambda entry: entry.get("stop")),
         ("duration_seconds", "How long it took", lambda entry: entry.get("seconds")),
         ("interval_seconds", "Time until the next backup is due", lambda _: every),
-        ("size_bytes", "Size of the database in it", lambda entry: entry.get("bytes")),
-        ("stored_bytes", "Size of it in the store", lambda entry: entry.get("stored_bytes")),
+        ("size_bytes", "Size of the backed-up database", lambda entry: entry.get("bytes")),
+        ("stored_bytes", "Size of the backup in the store", lambda entry: entry.get("stored_bytes")),
     ]
     lines = []
     for name, text, value in gauges:
