@@ -12,8 +12,8 @@ version_added: 0.1.0
 author:
   - Holdfast founders (@holdfast)
 description:
-  - O(state=bootstrapped) bootstraps a new cluster and must run on all its servers at once. A server that already belongs to a
-    cluster is left unchanged.
+  - O(state=bootstrapped) bootstraps a new cluster and must run on all its servers at once. A server that already
+    belongs to a cluster is left unchanged.
   - O(state=absent) removes a stopped or dead server or agent from the cluster.
 extends_documentation_fragment:
   - holdfast.platform.consul
@@ -100,7 +100,7 @@ def remove_server(params: dict[str, Any], access: cluster.Access, *, check: bool
     removal.check_removable(params["name"], view)
     changed = params["name"] in view.servers
     if not check:
-        reachable_urls = [url for name, url in others.items() if name not in view.silent]
+        reachable_urls = [url for name, url in others.items() if name not in view.unreachable]
         with access.client(reachable_urls) as client:
             cluster.select_token(client, access.tokens)
             changed = removal.remove_server(client, params["name"], params["timeout"])
@@ -113,7 +113,7 @@ def remove_agent(params: dict[str, Any], access: cluster.Access, *, check: bool)
     view = cluster.read(params["members"], access)
     if view.error:
         raise Failed(f"{params['name']} was not removed: {view.error}")
-    with access.client([url for name, url in params["members"].items() if name not in view.silent], 30) as client:
+    with access.client([url for name, url in params["members"].items() if name not in view.unreachable], 30) as client:
         cluster.select_token(client, access.tokens)
         changed = removal.remove_agent(client, params["name"], params["timeout"], check_only=check)
     return {"changed": changed, "leader": view.leader, "servers": sorted(view.servers)}

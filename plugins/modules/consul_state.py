@@ -175,7 +175,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 NAMES = {"type": "list", "elements": "str", "default": []}
 
 
-def reconcile(given: dict[str, Any], wishes: model.DesiredState, *, check: bool) -> tuple[bool, Plan, list[str]]:
+def reconcile(given: dict[str, Any], desired: model.DesiredState, *, check: bool) -> tuple[bool, Plan, list[str]]:
     """Return whether the cluster exists, the plan that was applied, and descriptions of the other changes."""
     access = Access(given["ca"], given["tokens"])
     try:
@@ -185,25 +185,25 @@ def reconcile(given: dict[str, Any], wishes: model.DesiredState, *, check: bool)
             raise
         exists = False  # no server is running yet
     if not exists:
-        return False, plan(state.with_bookkeeping(wishes), {}), []
+        return False, plan(state.with_bookkeeping(desired), {}), []
     with access.client(list(given["members"].values()), timeout=30) as client:
         if check and not select_token(client, given["tokens"]):
-            return True, plan(state.with_bookkeeping(wishes), {}), []
+            return True, plan(state.with_bookkeeping(desired), {}), []
         acl_bootstrap = (
             ["bootstrap the ACL system"] if not check and bootstrap.authenticate(client, given["tokens"]) else []
         )
         if check:
-            wishes = state.with_bookkeeping(wishes)
-            applied = plan(wishes, state.read(client, wishes))
+            desired = state.with_bookkeeping(desired)
+            applied = plan(desired, state.read(client, desired))
         else:
-            applied = state.reconcile(client, wishes)
+            applied = state.reconcile(client, desired)
         other_changes = state.configure_autopilot(client, len(given["members"]), check=check)
         other_changes += state.reconcile_peerings(client, given["peers"], given["owner"], check=check)
         requests = state.plan_keyring(client, given["gossip"], given["former_gossip"])
         if not check:
             keyring.apply(client, requests)
             wait_for_voters(given, access)
-    return True, applied, [*acl_bootstrap, *other_changes, *(request.words for request in requests)]
+    return True, applied, [*acl_bootstrap, *other_changes, *(request.description for request in requests)]
 
 
 def wait_for_voters(given: dict[str, Any], access: Access) -> None:

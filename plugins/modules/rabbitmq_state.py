@@ -130,11 +130,11 @@ def build_plan(client: rabbitmq.Client, member: str, params: dict[str, Any]) -> 
     desired |= {**model.parse_vhosts(json.loads(params["vhosts"])), **model.parse_users(params["users"])}
     passwords |= {str(user["name"]): user.get("password") for user in params["users"]}
     changes = rules.plan(desired, passwords, rules.get_definitions(client, member))
-    if changes.obstacles:
-        raise Failed("; ".join(changes.obstacles))
+    if changes.conflicts:
+        raise Failed("; ".join(changes.conflicts))
     node = params["nodes"].get(member, "")
     if params["only_degraded"]:
-        changes = rules.removals_of(changes, degraded(client, member, node) if changes.goes else [])
+        changes = rules.removals_of(changes, degraded(client, member, node) if changes.deletions else [])
     rules.keep_objects_in_use(client, member, node, changes, params["confirm_data_loss"])
     return changes
 
@@ -160,22 +160,22 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
         raise Failed(str(error)) from error
     member = dict(zip(client.urls, client.members))[url]
     changes = remaining = build_plan(client, member, given)
-    steps = list(changes.words)
+    steps = list(changes.descriptions)
     for _ in range(0 if check else ATTEMPTS):
         if not remaining.has_changes:
             break
         with contextlib.suppress(OutcomeUnknown):  # the next read shows what was applied
             rules.apply_plan(client, member, remaining)
         remaining = build_plan(client, member, given)
-        steps += remaining.words  # such as a queue whose only consumer was a shovel that was just deleted
+        steps += remaining.descriptions  # such as a queue whose only consumer was a shovel that was just deleted
     if remaining.has_changes and not check:
-        pending = "; ".join(remaining.words[:10]) or f"global parameter {rules.LEDGER}"
+        pending = "; ".join(remaining.descriptions[:10]) or f"global parameter {rules.LEDGER}"
         raise Failed(f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log on {member}")
     difference = {"before": "\n".join([*changes.before, ""]), "after": "\n".join([*changes.after, ""])}
     return {
         "changed": changes.has_changes,
         "steps": list(dict.fromkeys(steps)),
-        "left": changes.left + remaining.spared,
+        "left": changes.kept + remaining.spared,
         "diff": difference,
     }
 

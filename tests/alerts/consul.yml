@@ -16,7 +16,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: consul}
             exp_annotations:
-              summary: "Consul has had no leader for a minute. Nothing can be written, and locks can't be taken"
+              summary: "Consul has had no leader for one minute. Writes fail and locks cannot be acquired"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#consulleaderless
 
   # All servers go down while Prometheus restarts, so no series is marked stale.
@@ -31,7 +31,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: consul}
             exp_annotations:
-              summary: "Consul has had no leader for a minute. Nothing can be written, and locks can't be taken"
+              summary: "Consul has had no leader for one minute. Writes fail and locks cannot be acquired"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#consulleaderless
 
   # One of three servers fails. Only the leader's value counts.

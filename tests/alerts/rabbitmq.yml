@@ -14,7 +14,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: rabbitmq, host: data-a1}
             exp_annotations:
-              summary: RabbitMQ on data-a1 runs short of memory or disk, and programs can't send at any member
+              summary: RabbitMQ on data-a1 is low on memory or disk space, and publishers are blocked on all members
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#publishersblocked
   - interval: 1m
     input_series:
@@ -28,7 +28,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: rabbitmq}
             exp_annotations:
-              summary: "Too few members of RabbitMQ are left: programs can neither send nor take messages"
+              summary: "RabbitMQ has lost the majority of its members: applications can neither publish nor consume messages"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rabbitmqmajoritylost
 
   # `dead` has no consumers. The leader of `orders` moves after 40 minutes, and `tasks` shrinks occasionally.
@@ -46,7 +46,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: rabbitmq, vhost: app, queue: dead}
             exp_annotations:
-              summary: dead of app holds messages, and has not got shorter for an hour
+              summary: The queue dead in app has messages and has not shrunk for an hour
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuenotconsumed
 
   - interval: 1m
@@ -60,7 +60,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: rabbitmq, vhost: app, queue: orders}
             exp_annotations:
-              summary: More than 10,000 messages have waited in orders of app for half an hour, and there are more and more
+              summary: The queue orders in app has had more than 10,000 ready messages for 30 minutes and is still growing
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#queuebackloggrowing
 
   # The disk alarm alone blocks publishers. b1 stops reporting its alarms.
@@ -79,7 +79,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: rabbitmq, host: a1}
             exp_annotations:
-              summary: "RabbitMQ on a1 runs short of memory or disk, and programs can't send at any member"
+              summary: "RabbitMQ on a1 is low on memory or disk space, and publishers are blocked on all members"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#publishersblocked
       - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
       - eval_time: 15m

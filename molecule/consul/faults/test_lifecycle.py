@@ -17,18 +17,18 @@ def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> 
     export, declared = tmp_path / "export.json", tmp_path / "declared.json"
     consul.cli("kv put till/by-hand 1")
     for command in (
-        "'brought/{{ name }}' '{{ a }}'",
-        "brought/ ''",
-        "-base64 brought/binary /wD+",
-        "-flags 42 brought/flagged 1",
+        "'imported/{{ name }}' '{{ a }}'",
+        "imported/ ''",
+        "-base64 imported/binary /wD+",
+        "-flags 42 imported/flagged 1",
     ):
         consul.cli(f"kv put {command}")
-    original = {item["Key"]: item["Value"] for item in consul.api("kv/brought/?recurse")}
+    original = {item["Key"]: item["Value"] for item in consul.api("kv/imported/?recurse")}
     # An export from a Holdfast site also contains its bookkeeping keys.
     export.write_text(
-        json.dumps([*json.loads(consul.cli("kv export brought/")), *json.loads(consul.cli("kv export holdfast/"))])
+        json.dumps([*json.loads(consul.cli("kv export imported/")), *json.loads(consul.cli("kv export holdfast/"))])
     )
-    consul.cli("kv delete -recurse brought/")
+    consul.cli("kv delete -recurse imported/")
     try:
         for stage in lifecycle.STAGES:
             files = [] if stage == "deleted" else [str(export)]
@@ -36,9 +36,9 @@ def test_every_type_converges_at_every_stage(consul: Consul, tmp_path: Path) -> 
             result = consul.play("site", "--diff", "-e", f"@{declared}")
             assert "no longer declared" not in assert_succeeded(result) + result.stderr, stage
             assert lifecycle.differences(consul.api, stage) == [], stage
-            imported = {item["Key"]: item["Value"] for item in consul.api("kv/brought/?recurse")}
-            assert imported == (original if files else {"brought/flagged": "MQ=="}), stage
-        assert consul.api("kv/brought/flagged")[0]["Flags"] == 42
+            imported = {item["Key"]: item["Value"] for item in consul.api("kv/imported/?recurse")}
+            assert imported == (original if files else {"imported/flagged": "MQ=="}), stage
+        assert consul.api("kv/imported/flagged")[0]["Flags"] == 42
         assert consul.cli("kv get till/by-hand") == "1"
     finally:
         assert_succeeded(consul.play("site"))

@@ -41,7 +41,7 @@ def test_no_server_stops_while_another_is_down(consul: Consul) -> None:
         started_at = consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul")
         refused = consul.play("site", "--limit", "data-a1", *option)
         assert refused.returncode == 2
-        assert "data-a1 may not stop now: data-c1 " in refused.stdout
+        assert "data-a1 cannot be stopped now: data-c1 " in refused.stdout
         assert consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul") == started_at
     finally:
         consul.lab.run("data-c1", "systemctl start consul")

@@ -45,7 +45,7 @@ def test_restore_after_total_data_loss(consul: Consul) -> None:
         consul.lab.run(host, WIPE_DATA)
     refused = consul.play("site")
     assert refused.returncode == 2
-    assert "the stores hold copies of an older consul" in refused.stdout
+    assert "the backup stores have backups of a previous consul cluster" in refused.stdout
     assert_succeeded(consul.play("restore"))
     assert consul.cli("kv get test/restored") == "before"
     assert_succeeded(consul.play("site"))

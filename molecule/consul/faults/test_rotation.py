@@ -16,18 +16,18 @@ from tests.waiting import eventually
 #: Reads a key about ten times a second, each time over a new connection and with the token currently in the file.
 READER = """
 import json, pathlib, ssl, sys, time, urllib.request
-found, wrong = 0, []
+reads, errors = 0, []
 while not pathlib.Path("/run/reader-stop").exists():
     try:
         token = json.loads(pathlib.Path("/etc/shop/consul.json").read_text())["password"]
         tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
         request = urllib.request.Request(sys.argv[1], headers={"X-Consul-Token": token})
         assert urllib.request.urlopen(request, context=tls, timeout=10).read() == b"100"
-        found += 1
+        reads += 1
     except Exception as error:
-        wrong.append(f"{time.strftime('%T')} {error}")
+        errors.append(f"{time.strftime('%T')} {error}")
     time.sleep(0.1)
-print(json.dumps([found, wrong]))
+print(json.dumps([reads, errors]))
 """
 
 

@@ -20,27 +20,27 @@ WATCHER = """
 import json, ssl, sys, time, urllib.request
 url, token = json.load(sys.stdin)
 tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
-def ask(index):
+def query(index):
     request = urllib.request.Request(f"{url}?raw&wait=5m&index={index}", headers={"X-Consul-Token": token})
-    answer = urllib.request.urlopen(request, context=tls, timeout=400)
-    return answer.headers["X-Consul-Index"], answer.read().decode()
-index, first = ask(0)
-print("waits", flush=True)
+    response = urllib.request.urlopen(request, context=tls, timeout=400)
+    return response.headers["X-Consul-Index"], response.read().decode()
+index, first = query(0)
+print("waiting", flush=True)
 value = first
 while value == first:
-    index, value = ask(index)
+    index, value = query(index)
 print(json.dumps([value, time.time()]), flush=True)
 """
 KEY = "shop/limits/orders"
 
 
 def test_a_change_reaches_a_watcher_and_records_its_author(consul: Consul, capsys: pytest.CaptureFixture[str]) -> None:
-    lab, read_output = consul.lab, "cat /run/watcher-said"
+    lab, read_output = consul.lab, "cat /run/watcher.out"
     url = f"https://{lab.address('data-b1')}:8501/v1/kv/{KEY}"
     lab.run("app-c1", "cat > /run/watcher.py", WATCHER)
-    start = "umask 077; cat > /run/given; nohup python3 /run/watcher.py < /run/given > /run/watcher-said 2>&1 &"
-    lab.run("app-c1", f"{start} sleep 1; rm /run/given", json.dumps([url, shop_token(consul)]))
-    eventually(lambda: "waits" in lab.run("app-c1", read_output), 20, "the watcher is waiting")
+    start = "umask 077; cat > /run/input; nohup python3 /run/watcher.py < /run/input > /run/watcher.out 2>&1 &"
+    lab.run("app-c1", f"{start} sleep 1; rm /run/input", json.dumps([url, shop_token(consul)]))
+    eventually(lambda: "waiting" in lab.run("app-c1", read_output), 20, "the watcher is waiting")
     try:
         assert_succeeded(
             consul.play("site", "-e", json.dumps({"consul_kv": {KEY: 200, "shop/features/new-checkout": True}}))

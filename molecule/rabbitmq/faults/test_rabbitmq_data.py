@@ -254,12 +254,12 @@ def test_objects_in_a_definitions_file_are_declared(site: Site, tmp_path: Path) 
     ) as consumer:
         assert consumer.stdout
         assert consumer.stdout.readline() == "unacknowledged\n"
-        assert "queue app/moved is declared no more, and holds 1 messages" in output(site.play("site"))
+        assert "queue app/moved is no longer declared, but holds 1 messages" in output(site.play("site"))
     assert (site.get("/vhosts/moved"), site.get("/users/moved")) == (None, None)
     assert eventually(lambda: site.cluster.consume("moved"), 30, "the message is requeued") == ["unacknowledged"]
 
 
 def test_every_object_type_converges_through_its_lifecycle(site: Site) -> None:
     for stage in lifecycle.STAGES:
-        assert "declared no more" not in output(site.play("site", **lifecycle.declared(stage))), stage
+        assert "no longer declared" not in output(site.play("site", **lifecycle.declared(stage))), stage
         assert list(lifecycle.mismatches(stage, site.get)) == [], stage

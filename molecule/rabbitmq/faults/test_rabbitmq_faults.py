@@ -52,7 +52,7 @@ def test_the_guard_refuses_restarts_while_a_member_is_down(rabbitmq: Cluster) ->
         changed = ("-e", json.dumps({"rabbitmq_settings": {"channel_max": 1001}}), "--limit", up)
         result = rabbitmq.play("site", *changed)
         assert result.returncode == 2
-        assert f"{up} may not stop now: " in result.stdout, result.stdout[-3000:]
+        assert f"{up} cannot be stopped now: " in result.stdout, result.stdout[-3000:]
         assert f"{down} is down" in result.stdout
     finally:
         rabbitmq.lab.run(down, START, timeout=300)
@@ -75,7 +75,7 @@ def test_undeclared_objects_are_deleted_unless_they_hold_messages(rabbitmq: Clus
     vhosts["extra"] = {"queues": {}}
     result = rabbitmq.play("site", "-e", json.dumps({"rabbitmq_vhosts": vhosts}))
     assert_succeeded(result)
-    assert "queue extra/full is declared no more, and holds 1 messages" in " ".join(result.stderr.split())
+    assert "queue extra/full is no longer declared, but holds 1 messages" in " ".join(result.stderr.split())
     remaining = {queue["name"] for queue in rabbitmq.api(MEMBERS[0], "/queues/extra?columns=name")}
     assert remaining == {"full"}
     assert_succeeded(rabbitmq.play("site", "-e", "site_confirm_data_loss=rabbitmq/extra"))
@@ -116,7 +116,7 @@ def test_a_removed_member_rejoins(rabbitmq: Cluster, dead: bool) -> None:
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("when", ["Start it", "Let a new member join", "Reconcile queues"])
+@pytest.mark.parametrize("when", ["Start the bootstrap member", "Join the new member", "Reconcile queues"])
 def test_an_interrupted_bootstrap_converges_to_one_cluster(rabbitmq: Cluster, when: str) -> None:
     for host in MEMBERS:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
@@ -138,7 +138,7 @@ def test_a_lost_cluster_is_restored_to_empty_hosts(rabbitmq: Cluster) -> None:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
     refused = rabbitmq.play("site")
     assert refused.returncode == 2
-    assert "copies of an older rabbitmq" in refused.stdout, refused.stdout[-3000:]
+    assert "have backups of a previous rabbitmq cluster" in refused.stdout, refused.stdout[-3000:]
     assert_succeeded(rabbitmq.play("restore"))
     assert rabbitmq.api(MEMBERS[1], "/queues/app/by-hand?columns=name") == {"name": "by-hand"}
     assert_unchanged(rabbitmq.play("site"))

@@ -58,7 +58,7 @@ def test_passwords_rotate_while_applications_publish(rotation: Rotation, capsys:
     assert not set(after.values()) & set(before.values())
     assert not any(value in result.stdout + result.stderr for value in (*before.values(), *after.values()))
     with capsys.disabled():
-        print(f"\na rotation of {len(SECRETS)} passwords took {seconds:.1f} s, {len(entries)} messages, none failed")
+        print(f"\nrotating {len(SECRETS)} passwords took {seconds:.1f} s, {len(entries)} messages, none failed")
 
 
 @pytest.mark.full
@@ -79,7 +79,7 @@ def test_cookie_rotation_restarts_no_member(rotation: Rotation, rabbitmq: Cluste
     cookie, old = "rabbitmq/cookie", rotation.lab.secret("rabbitmq/cookie")
     start_times = {host: rabbitmq.start_time(host) for host in MEMBERS}
     with rotation.clients("rabbitmq-cookie"):
-        rotation.killed(cookie, within("switched", "Ask the live cluster"), 2)
+        rotation.killed(cookie, within("switched", "Check this host's cluster membership"), 2)
         result = rotation.rotate(cookie)
     assert result.returncode == 0, result.stdout[-3000:]
     assert {host: rabbitmq.start_time(host) for host in MEMBERS} == start_times

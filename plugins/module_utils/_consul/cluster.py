@@ -70,15 +70,15 @@ class Server:
 class ClusterView:
     """The local state of each declared member, and the cluster's view of its servers, by name.
 
-    silent: unreachable members, with the error. alone: running members that belong to no cluster. deaf: members that
-    have no leader. error: the reason why the cluster state could not be read.
+    unreachable: the error for each such member. unjoined: running members that belong to no cluster. leaderless:
+    members that have no leader. error: the reason why the cluster state could not be read.
     """
 
     members: Sequence[str] = ()
-    silent: Mapping[str, str] = field(default_factory=dict)
+    unreachable: Mapping[str, str] = field(default_factory=dict)
     servers: Mapping[str, Server] = field(default_factory=dict)
-    alone: frozenset[str] = frozenset()
-    deaf: frozenset[str] = frozenset()
+    unjoined: frozenset[str] = frozenset()
+    leaderless: frozenset[str] = frozenset()
     error: str = ""
 
     def health_problem(self, name: str) -> str:
@@ -86,11 +86,15 @@ class ClusterView:
 
         The cluster's view is a few seconds old, so the local state of a server that just died or started comes first.
         """
-        if name in self.silent:
-            return f"{name} is unreachable: {self.silent[name]}"
+        if name in self.unreachable:
+            return f"{name} is unreachable: {self.unreachable[name]}"
         if name not in self.servers:
             return f"{name} has not joined the cluster"
-        return f"{name} has no contact with the leader yet" if name in self.deaf else self.servers[name].health_problem
+        return (
+            f"{name} has no contact with the leader yet"
+            if name in self.leaderless
+            else self.servers[name].health_problem
+        )
 
     @property
     def leader(self) -> str:
@@ -136,7 +140,7 @@ def query_server(url: str, access: Access) -> ServerStatus | str:
 
 def pending_voters(view: ClusterView) -> list[str]:
     """Return a reason for each running member that is not a healthy voter yet."""
-    reachable = [name for name in view.members if name not in view.silent]
+    reachable = [name for name in view.members if name not in view.unreachable]
     return [reason for name in reachable if (reason := view.health_problem(name))]
 
 
@@ -156,10 +160,14 @@ def read(members: Mapping[str, str], access: Access) -> ClusterView:
                 select_token(client, access.tokens)
             health = client.health()
         except Unreachable as error:
-            return ClusterView(list(members), unreachable, alone=unjoined, deaf=leaderless, error=str(error))
+            return ClusterView(list(members), unreachable, unjoined=unjoined, leaderless=leaderless, error=str(error))
         except Failed as error:
             return ClusterView(
-                list(members), unreachable, alone=unjoined, deaf=leaderless, error=f"cannot read the state: {error}"
+                list(members),
+                unreachable,
+                unjoined=unjoined,
+                leaderless=leaderless,
+                error=f"cannot read the state: {error}",
             )
     servers = [Server.of(entry) for entry in health.get("Servers") or ()]
     return ClusterView(list(members), unreachable, {server.name: server for server in servers}, unjoined, leaderless)

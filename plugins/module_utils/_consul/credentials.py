@@ -64,14 +64,14 @@ def save(client: Client, file: Path) -> Acls:
     return current
 
 
-def reapply(client: Client, today: Acls) -> tuple[list[str], list[str]]:
+def reapply(client: Client, current_acls: Acls) -> tuple[list[str], list[str]]:
     """Write the current ACL objects that are missing or different in the restored cluster.
 
     Returns the objects that Consul rejected, and the tokens that exist only in the snapshot, except those that the
     site declares or prunes. Neither list contains a secret.
     """
     restored = read(client)
-    for kind, objects in today.items():
+    for kind, objects in current_acls.items():
         for name, item in objects.items():
             old = restored[kind].get(name)
             with contextlib.suppress(Refused, UnknownOutcome):  # the result is read back below
@@ -83,11 +83,11 @@ def reapply(client: Client, today: Acls) -> tuple[list[str], list[str]]:
     actual = read(client)
     rejected = [
         _label(kind, item)
-        for kind, objects in today.items()
+        for kind, objects in current_acls.items()
         for name, item in objects.items()
         if actual[kind].get(name, {}).get("body") != item["body"]
     ]
-    revived = [_label("token", item) for name, item in actual["token"].items() if name not in today["token"]]
+    revived = [_label("token", item) for name, item in actual["token"].items() if name not in current_acls["token"]]
     return rejected, [label for label in revived if "[holdfast " not in label]
 
 

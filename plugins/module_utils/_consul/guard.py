@@ -26,32 +26,32 @@ def _major_minor(version: str) -> tuple[int, ...]:
 class State:
     """The cluster state at one point in time."""
 
-    reading: ClusterView
+    view: ClusterView
 
     def _others(self, name: str) -> list[Server]:
-        return [server for _, server in sorted(self.reading.servers.items()) if server.name != name]
+        return [server for _, server in sorted(self.view.servers.items()) if server.name != name]
 
     def down(self, name: str) -> bool:
         """Return whether the member is unreachable or has not joined a cluster yet."""
-        return name in self.reading.silent or name in self.reading.alone
+        return name in self.view.unreachable or name in self.view.unjoined
 
     def is_leader(self, name: str) -> bool:
         """Return whether the member is the leader."""
-        return self.reading.leader == name
+        return self.view.leader == name
 
     def reasons(self, name: str) -> list[str]:
         """Return the reasons why the member may not stop now. A single-server cluster has no redundancy to protect."""
-        if self.down(name) or len(self.reading.members) == 1:
+        if self.down(name) or len(self.view.members) == 1:
             return []
-        if self.reading.error:
-            return [f"cannot query Consul: {self.reading.error}"]
-        servers = self.reading.servers
-        others = sorted({*servers, *self.reading.members} - {name})
-        problems = [reason for other in others if (reason := self.reading.health_problem(other))]
-        if not self.reading.leader:
+        if self.view.error:
+            return [f"cannot query Consul: {self.view.error}"]
+        servers = self.view.servers
+        others = sorted({*servers, *self.view.members} - {name})
+        problems = [reason for other in others if (reason := self.view.health_problem(other))]
+        if not self.view.leader:
             problems.append("no server is the leader")
         voters = [server for server in servers.values() if server.voter]
-        remaining = sum(1 for server in voters if server.name != name and not self.reading.health_problem(server.name))
+        remaining = sum(1 for server in voters if server.name != name and not self.view.health_problem(server.name))
         quorum = len(voters) // 2 + 1
         if remaining < quorum:
             problems.append(f"{remaining} healthy of {len(voters)} voters would be left, and the quorum is {quorum}")
@@ -62,17 +62,17 @@ class State:
 
         In that case, the other servers elect a new leader after this one stops.
         """
-        leader = self.reading.servers.get(name)
+        leader = self.view.servers.get(name)
         if leader is None or _major_minor(leader.version) < MIN_TRANSFER_VERSION:
             return ""
-        candidates = [server for server in self._others(name) if not self.reading.health_problem(server.name)]
+        candidates = [server for server in self._others(name) if not self.view.health_problem(server.name)]
         return max(candidates, key=lambda server: server.index).name if candidates else ""
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
         """Return the reasons why the member is not yet a healthy voter in a cluster with a leader."""
-        if self.reading.error:
-            return [self.reading.error]
-        problems = [self.reading.health_problem(name), "" if self.reading.leader else "no server is the leader"]
+        if self.view.error:
+            return [self.view.error]
+        problems = [self.view.health_problem(name), "" if self.view.leader else "no server is the leader"]
         return [reason for reason in problems if reason]
 
 
@@ -92,7 +92,7 @@ class Adapter:
 
     def switch_over(self, name: str, successor: str) -> None:
         """Transfer leadership from `name`, the current leader, to `successor`."""
-        target = self.load().reading.servers[successor].id
+        target = self.load().view.servers[successor].id
         with self.access.client([self.members[name]]) as client:
             client.write("POST", path("operator/raft/transfer-leader"), id=target)
 

@@ -15,35 +15,35 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster 
 
 @dataclass(frozen=True)
 class SecurityState:
-    """Security state. rings: the gossip keyrings. open_door: whether a client without a token can read keys."""
+    """Security state. rings: the gossip keyrings. anonymous_read: whether a client without a token can read keys."""
 
     rings: Sequence[Mapping[str, Any]] = ()
-    open_door: bool = False
+    anonymous_read: bool = False
 
 
 def find_problems(
-    expected: Iterable[str], reading: ClusterView, more: SecurityState, *, upgrading: bool = False
+    expected: Iterable[str], view: ClusterView, more: SecurityState, *, upgrading: bool = False
 ) -> list[str]:
     """Return a description of each problem; empty if the cluster is healthy.
 
     expected: the declared members. upgrading: whether mixed versions are allowed.
     """
-    if reading.error:
-        unreachable = [f"{name} is unreachable: {reason}" for name, reason in reading.silent.items()]
-        return unreachable or [f"cannot query the cluster: {reading.error}"]
+    if view.error:
+        unreachable = [f"{name} is unreachable: {reason}" for name, reason in view.unreachable.items()]
+        return unreachable or [f"cannot query the cluster: {view.error}"]
     names = list(expected)
-    problems = [reason for name in names if (reason := reading.health_problem(name))]
-    problems.extend(f"{name} is a server but is not declared" for name in reading.servers if name not in names)
-    if not reading.leader:
+    problems = [reason for name in names if (reason := view.health_problem(name))]
+    problems.extend(f"{name} is a server but is not declared" for name in view.servers if name not in names)
+    if not view.leader:
         problems.append("no server is the leader")
-    versions = {server.version: server.name for server in reading.servers.values()}
+    versions = {server.version: server.name for server in view.servers.values()}
     if len(versions) > 1 and not upgrading:
         summary = ", ".join(f"{name} runs {version}" for version, name in sorted(versions.items()))
         problems.append(f"servers run different versions: {summary}; an upgrade was interrupted, rerun it")
     for ring in more.rings:
         if any(count < ring["NumNodes"] for count in ring["Keys"].values()) or len(ring["PrimaryKeys"]) > 1:
             problems.append("gossip keys differ between members; deploy the site to synchronize them")
-    if more.open_door:
+    if more.anonymous_read:
         problems.append("a client without a token can read keys: the default ACL policy is not deny")
     return problems
 

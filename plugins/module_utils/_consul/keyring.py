@@ -16,11 +16,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 
 
 class KeyringRequest(NamedTuple):
-    """One keyring request. `words` describes it without revealing the key."""
+    """One keyring request. `description` does not reveal the key."""
 
     method: str
     key: str
-    words: str
+    description: str
 
 
 def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: Iterable[str]) -> list[KeyringRequest]:

@@ -41,16 +41,16 @@ class LiveObject:
 
 @dataclass(frozen=True)
 class Step:
-    """One change. form: the desired spec, or None to delete. held: the live object, or None if it is new."""
+    """One change. form: the desired spec, or None to delete. current: the live object, or None if it is new."""
 
     key: Key
     form: Spec | None
-    held: LiveObject | None
+    current: LiveObject | None
 
     @property
     def description(self) -> str:
         """A description of the change, without values."""
-        return f"{'remove' if self.form is None else 'change' if self.held else 'add'} {self.key}"
+        return f"{'remove' if self.form is None else 'change' if self.current else 'add'} {self.key}"
 
 
 @dataclass(frozen=True)
@@ -66,19 +66,19 @@ def dependency_order(key: Key) -> tuple[int, str]:
     return _ORDER.get(key.kind, len(ENTRY_KINDS) + 2), key.name
 
 
-def plan(wishes: DesiredState, live: Mapping[Key, LiveObject]) -> Plan:
+def plan(desired: DesiredState, live: Mapping[Key, LiveObject]) -> Plan:
     """Compare the desired and the live state. Dependencies are created first and deleted last."""
     steps = [
         Step(key, spec, live.get(key))
-        for key, spec in sorted(wishes.forms.items(), key=lambda pair: dependency_order(pair[0]))
+        for key, spec in sorted(desired.forms.items(), key=lambda pair: dependency_order(pair[0]))
         if key not in live or live[key].form != spec
     ]
     kept = []
-    for key in sorted(live.keys() - wishes.forms.keys(), key=dependency_order, reverse=True):
+    for key in sorted(live.keys() - desired.forms.keys(), key=dependency_order, reverse=True):
         existing = live[key]
-        if existing.former or is_unmodified(key, existing.form, wishes.owner):
+        if existing.former or is_unmodified(key, existing.form, desired.owner):
             steps.append(Step(key, None, existing))
-        elif has_marker(key, existing.form, wishes.owner):
+        elif has_marker(key, existing.form, desired.owner):
             kept.append(key)
     return Plan(steps, sorted(kept))
 
@@ -90,7 +90,7 @@ def render_diff(steps: Sequence[Step]) -> dict[str, str]:
         return "".join(f"{key}: {_render_spec(key, spec)}\n" for key, spec in forms.items() if spec is not None)
 
     return {
-        "before": lines({step.key: step.held.form if step.held else None for step in steps}),
+        "before": lines({step.key: step.current.form if step.current else None for step in steps}),
         "after": lines({step.key: step.form for step in steps}),
     }
 

@@ -85,8 +85,8 @@ def server_refusals(target: str, members: Sequence[Member]) -> list[str]:
     behind = sorted(member.name for member in members if _series(target) - _series(member.version) > MAX_SERIES_STEP)
     if behind:
         return [
-            f"the agents on {', '.join(behind)} would be more than {MAX_SERIES_STEP} release series behind Consul {target}. "
-            f"Pin {oldest.version} in the lock file and upgrade consul_agent first"
+            f"the agents on {', '.join(behind)} would be more than {MAX_SERIES_STEP} release series "
+            f"behind Consul {target}. Pin {oldest.version} in the lock file and upgrade consul_agent first"
         ]
     return []
 

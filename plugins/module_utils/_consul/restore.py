@@ -57,11 +57,13 @@ def save_current_state(client: Client, file: Path, clock: Clock = REAL) -> None:
     file.write_bytes(content)
 
 
-def restore(client: Client, snapshot: Path, today: str, then: str, seconds: float, *, clock: Clock = REAL) -> None:
+def restore(
+    client: Client, snapshot: Path, current_token: str, backup_token: str, seconds: float, *, clock: Clock = REAL
+) -> None:
     """Restore the snapshot, and confirm that the cluster has loaded it and accepts the current management token.
 
-    today: the current management token. then: the token stored with the backup. The request is sent only once, even if
-    its response is lost. Raises Failed.
+    current_token: the current management token. backup_token: the token stored with the backup. The request is sent
+    only once, even if its response is lost. Raises Failed.
     """
     marker, lost_response = str(uuid.uuid4()), ""
     client.write("PUT", path("kv", MARKER), json.dumps(marker).encode())
@@ -71,7 +73,7 @@ def restore(client: Client, snapshot: Path, today: str, then: str, seconds: floa
         lost_response = f": {error}"
 
     def poll() -> str:
-        ensure_management_token(client, today, then, seconds, clock)
+        ensure_management_token(client, current_token, backup_token, seconds, clock)
         try:
             return "the cluster still has its old state" if client.get(path("kv", MARKER), raw="") == marker else ""
         except (Refused, Unreachable) as error:  # Consul is loading the snapshot
@@ -81,21 +83,23 @@ def restore(client: Client, snapshot: Path, today: str, then: str, seconds: floa
         raise Failed(f"Consul did not restore the snapshot: {reason}{lost_response}")
 
 
-def ensure_management_token(client: Client, today: str, backup_token: str, seconds: float, clock: Clock = REAL) -> None:
+def ensure_management_token(
+    client: Client, current_token: str, backup_token: str, seconds: float, clock: Clock = REAL
+) -> None:
     """Make the cluster accept the current management token, using the backup's token if necessary. Raises Failed."""
 
     def attempt() -> str:
         try:
-            if not cluster.select_token(client, [today, backup_token]):
+            if not cluster.select_token(client, [current_token, backup_token]):
                 return "it also rejects the backup's token"
-            if client.token != today:
+            if client.token != current_token:
                 body = {
-                    "SecretID": today,
+                    "SecretID": current_token,
                     "Description": "holdfast-management",
                     "Policies": [{"ID": MANAGEMENT_POLICY_ID}],
                 }
                 client.write("PUT", path("acl/token"), body)
-            return "" if cluster.select_token(client, [today]) else "the token is rejected"
+            return "" if cluster.select_token(client, [current_token]) else "the token is rejected"
         except (Refused, Unreachable, UnknownOutcome) as error:  # Consul is loading the snapshot
             return str(error)
 

@@ -190,7 +190,7 @@ def operation(step: Step) -> dict[str, Any]:
     kv_operation: dict[str, Any] = {
         "Verb": "delete-cas" if step.form is None else "cas",
         "Key": step.key.name,
-        "Index": int(step.held.handle) if step.held else 0,
+        "Index": int(step.current.handle) if step.current else 0,
     }
     if step.form is not None:
         kv_operation["Value"] = base64.b64encode(encoded(step.form["Value"])).decode()
@@ -221,7 +221,7 @@ def history_operations(steps: Iterable[Step], desired: DesiredState) -> list[dic
 
     bookkeeping = (prefix_list_key(desired.owner), query_markers_key(desired.owner))
     changes = {
-        step.key.name: {"before": value(step.held.form if step.held else None), "after": value(step.form)}
+        step.key.name: {"before": value(step.current.form if step.current else None), "after": value(step.form)}
         for step in steps
         if step.key not in bookkeeping
     }
@@ -241,26 +241,26 @@ def prune_history(client: Client, owner: str) -> None:
 
 def _write_acl(client: Client, step: Step, desired: DesiredState) -> None:
     collection = f"acl/{step.key.kind}"
-    endpoint = path(collection, step.held.handle) if step.held else path(collection)
+    endpoint = path(collection, step.current.handle) if step.current else path(collection)
     if step.form is None:
         client.write("DELETE", endpoint)
         return
     body = dict(step.form)
     if step.key.kind != "token":
         body["Name"] = step.key.name
-    elif not step.held:
+    elif not step.current:
         body["SecretID"] = desired.secrets[step.key.name]
     client.write("PUT", endpoint, body)
 
 
 def _write_query(client: Client, step: Step) -> None:
-    endpoint = path("query", step.held.handle) if step.held else path("query")
+    endpoint = path("query", step.current.handle) if step.current else path("query")
     body = {name: value for name, value in step.form.items() if name != "Mark"} if step.form else None
-    client.write("DELETE" if body is None else "PUT" if step.held else "POST", endpoint, body)
+    client.write("DELETE" if body is None else "PUT" if step.current else "POST", endpoint, body)
 
 
 def _write_entry(client: Client, step: Step, desired: DesiredState) -> None:
-    index = step.held.handle if step.held else "0"
+    index = step.current.handle if step.current else "0"
     if step.form is None:
         succeeded = client.write("DELETE", path("config", *step.key), cas=index)
     else:
@@ -306,21 +306,21 @@ def apply_steps(client: Client, steps: Sequence[Step], desired: DesiredState) ->
         prune_history(client, desired.owner)
 
 
-def reconcile(client: Client, wishes: DesiredState) -> Plan:
+def reconcile(client: Client, desired: DesiredState) -> Plan:
     """Apply the necessary changes and verify the result. Returns the plan that was applied."""
-    wishes = with_bookkeeping(wishes)
-    initial = pending = plan(wishes, read(client, wishes))
+    desired = with_bookkeeping(desired)
+    initial = pending = plan(desired, read(client, desired))
     last_error = ""
     for _ in range(MAX_ROUNDS):
         if not pending.steps:
             break
         try:
-            apply_steps(client, pending.steps, wishes)
+            apply_steps(client, pending.steps, desired)
         except UnknownOutcome as error:
             last_error = str(error)
         else:
             last_error = ""
-        pending = plan(wishes, read(client, wishes))
+        pending = plan(desired, read(client, desired))
         if pending.steps and not last_error:
             differing = ", ".join(str(step.key) for step in pending.steps[:5])
             raise Failed(

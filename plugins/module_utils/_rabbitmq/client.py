@@ -72,22 +72,22 @@ class View:
     """One member's view of the cluster: whether each node is running, and which nodes are partitioned."""
 
     nodes: Mapping[str, bool] = field(default_factory=dict)
-    parted: Sequence[str] = ()
+    partitions: Sequence[str] = ()
 
 
-def get_view(asked: Client, member: str) -> View:
+def get_view(api: Client, member: str) -> View:
     """Query one member for its view of the cluster. Raises Failed."""
-    nodes = asked.request_member(member, "/nodes?columns=name,running,partitions")
+    nodes = api.request_member(member, "/nodes?columns=name,running,partitions")
     partitioned = sorted({other for node in nodes for other in node.get("partitions") or ()})
     return View({node["name"]: bool(node.get("running")) for node in nodes}, partitioned)
 
 
-def get_views(asked: Client) -> dict[str, View | str]:
+def get_views(api: Client) -> dict[str, View | str]:
     """Return each member's view, or the error from querying it. Raises Refused if authentication fails."""
     results: dict[str, View | str] = {}
-    for member in asked.members:
+    for member in api.members:
         try:
-            results[member] = get_view(asked, member)
+            results[member] = get_view(api, member)
         except Refused as refusal:
             if refusal.status == HTTPStatus.UNAUTHORIZED:
                 raise

@@ -57,8 +57,8 @@ class State:
         if not isinstance(view, View):
             return f"{name} is down: {view}"
         stopped = sorted(node for node, runs in view.nodes.items() if not runs)
-        if view.parted:
-            return f"{name} is partitioned from {', '.join(view.parted)}"
+        if view.partitions:
+            return f"{name} is partitioned from {', '.join(view.partitions)}"
         return f"{name} reports {', '.join(stopped)} as not running" if stopped else ""
 
     def reasons(self, name: str) -> list[str]:

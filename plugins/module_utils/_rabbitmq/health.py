@@ -26,7 +26,7 @@ def check_membership(nodes: Mapping[str, str], views: Mapping[str, View | str]) 
     issues = [f"{member} does not respond: {view}" for member, view in views.items() if not isinstance(view, View)]
     reachable = {member: view for member, view in views.items() if isinstance(view, View)}
     for member, view in reachable.items():
-        issues += [f"{member} is partitioned from {', '.join(view.parted)}"] if view.parted else []
+        issues += [f"{member} is partitioned from {', '.join(view.partitions)}"] if view.partitions else []
         missing = sorted(name for name, node in nodes.items() if node not in view.nodes)
         issues += [f"{member} is not clustered with {', '.join(missing)}"] if missing else []
     cluster_nodes = {node: runs for view in reachable.values() for node, runs in view.nodes.items()}

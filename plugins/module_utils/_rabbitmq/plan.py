@@ -100,22 +100,22 @@ def format_masked(made: Any) -> str:
 class Plan:
     """The changes that reconcile a cluster.
 
-    writes: entries to import, by section. goes: objects to delete, in order. former and ledger: fingerprints of the
-    previously and currently declared objects. words, obstacles and left: messages about changes, conflicts and objects
-    left in place.
+    writes: entries to import, by section. deletions: objects to delete, in order. former and ledger: fingerprints of
+    the previously and currently declared objects. descriptions, conflicts and kept: messages about changes, conflicts
+    and objects left in place.
     """
 
     writes: dict[str, list[dict[str, Any]]] = field(default_factory=dict)
-    goes: list[Key] = field(default_factory=list)
+    deletions: list[Key] = field(default_factory=list)
     former: dict[Key, str] = field(default_factory=dict)
     ledger: dict[Key, str] = field(default_factory=dict)
-    words: list[str] = field(default_factory=list)
-    obstacles: list[str] = field(default_factory=list)
-    left: list[str] = field(default_factory=list)
+    descriptions: list[str] = field(default_factory=list)
+    conflicts: list[str] = field(default_factory=list)
+    kept: list[str] = field(default_factory=list)
     before: list[str] = field(default_factory=list)
     after: list[str] = field(default_factory=list)
     #: The live objects.
-    has: Objects = field(default_factory=dict)
+    existing: Objects = field(default_factory=dict)
     #: User and name of the limits to delete: an import only adds to the limits of a user.
     cleared: list[tuple[str, str]] = field(default_factory=list)
     #: Warnings about objects whose deletion needs confirmation.
@@ -124,7 +124,7 @@ class Plan:
     @property
     def has_changes(self) -> bool:
         """Whether any change is pending."""
-        return bool(self.writes or self.goes or self.ledger != self.former)
+        return bool(self.writes or self.deletions or self.ledger != self.former)
 
 
 def read_ledger(definitions: Mapping[str, Any]) -> dict[Key, str]:
@@ -146,7 +146,7 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
     existing, before = parse_definitions(definitions), read_ledger(definitions)
     accounts = {entry["name"]: entry for entry in definitions.get("users", [])}
     changes = Plan(
-        has=existing, former=before, ledger={key: fingerprint(attributes) for key, attributes in wanted.items()}
+        existing=existing, former=before, ledger={key: fingerprint(attributes) for key, attributes in wanted.items()}
     )
     for key, attributes in wanted.items():
         current, entry = existing.get(key), entry_of(key, attributes)
@@ -158,17 +158,17 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
             ]
             if current == attributes and entry["password_hash"] != account["password_hash"]:
                 changes.writes.setdefault(key[0], []).append(entry)
-                changes.words.append(f"{describe(key)}: set password")
+                changes.descriptions.append(f"{describe(key)}: set password")
         if current == attributes:
             continue
         if current is not None and key[0] in IMMUTABLE:
-            changes.obstacles.append(
-                f"{describe(key)} exists as {format_masked(current)} and cannot be changed to {format_masked(attributes)}: "
-                "declare it as it is, or delete it once its contents are no longer needed"
+            changes.conflicts.append(
+                f"{describe(key)} exists as {format_masked(current)} and cannot be changed to "
+                f"{format_masked(attributes)}: declare it as it is, or delete it once its contents are no longer needed"
             )
             continue
         changes.writes.setdefault(key[0], []).append(entry)
-        changes.words.append(
+        changes.descriptions.append(
             f"{describe(key)}: {'created' if current is None else _describe_changes(current, attributes)}"
         )
         changes.before += [] if current is None else [f"{describe(key)} {format_masked(current)}"]
@@ -177,18 +177,18 @@ def plan(wanted: Objects, passwords: Mapping[str, Password], definitions: Mappin
         if key not in existing:
             continue
         if fingerprint(existing[key]) != before[key]:
-            changes.left.append(f"{describe(key)} is no longer declared, but was kept because it was modified manually")
+            changes.kept.append(f"{describe(key)} is no longer declared, but was kept because it was modified manually")
         else:
-            changes.goes.append(key)
-    deleted = set(changes.goes)
-    changes.obstacles += [
+            changes.deletions.append(key)
+    deleted = set(changes.deletions)
+    changes.conflicts += [
         f"{describe(key)} needs {describe(dependency)}, which is no longer declared: remove both or neither"
         for key in wanted
         for dependency in dependencies(key)
         if dependency in deleted
     ]
-    vhosts = {key[1] for key in changes.goes if key[0] == "vhosts"}
-    changes.goes = [key for key in changes.goes if key[0] in ("vhosts", "users") or key[1] not in vhosts]
+    vhosts = {key[1] for key in changes.deletions if key[0] == "vhosts"}
+    changes.deletions = [key for key in changes.deletions if key[0] in ("vhosts", "users") or key[1] not in vhosts]
     return changes
 
 
@@ -206,8 +206,8 @@ def _describe_changes(now: Mapping[str, Any], made: Mapping[str, Any]) -> str:
 def removals_of(changes: Plan, queues: Iterable[queue_usage.Queue]) -> Plan:
     """Reduce a plan to the deletions that remove these queues."""
     keys: set[Key] = {key for vhost, name in queues for key in (("queues", vhost, name), ("vhosts", vhost))}
-    deletions = [key for key in changes.goes if key in keys]
-    return Plan(goes=deletions, former=changes.former, ledger=dict(changes.former), has=changes.has)
+    deletions = [key for key in changes.deletions if key in keys]
+    return Plan(deletions=deletions, former=changes.former, ledger=dict(changes.former), existing=changes.existing)
 
 
 def get_definitions(client: Client, member: str) -> dict[str, Any]:
@@ -216,38 +216,40 @@ def get_definitions(client: Client, member: str) -> dict[str, Any]:
     return definitions
 
 
-def keep_objects_in_use(client: Client, member: str, node: str, changes: Plan, given_up: Collection[str]) -> None:
+def keep_objects_in_use(client: Client, member: str, node: str, changes: Plan, confirmed: Collection[str]) -> None:
     """Cancel deletions that would lose messages or undeclared objects, unless the loss is confirmed by name.
 
     node: the member's RabbitMQ node name.
     """
-    queues: dict[Key, list[queue_usage.Queue]] = {key: [(key[1], key[2])] for key in changes.goes if key[0] == "queues"}
-    for key in (key for key in changes.goes if key[0] == "vhosts"):
+    queues: dict[Key, list[queue_usage.Queue]] = {
+        key: [(key[1], key[2])] for key in changes.deletions if key[0] == "queues"
+    }
+    for key in (key for key in changes.deletions if key[0] == "vhosts"):
         # Unlike the definitions, this list includes exclusive queues.
         listed = client.request_member(
             member, f"/queues{path(key[1])}?disable_stats=true&columns=name", seconds=BULK_TIMEOUT
         )
         queues[key] = [(key[1], queue["name"]) for queue in listed]
     usage = queue_usage.usage(node, [queue for group in queues.values() for queue in group])
-    for key in list(changes.goes):
+    for key in list(changes.deletions):
         inside = queues.get(key, [])
         reason = queue_usage.at_risk(usage[queue] for queue in inside) or _used_by_others(changes, key, inside)
         names = [key[1], "exchange", key[2]] if key[0] == "exchanges" else key[1:]
         loss = Loss("/".join(["rabbitmq", *names]), f"{describe(key)} is no longer declared, but {reason}")
-        if reason and loss.name not in given_up:
-            changes.goes.remove(key)
-            changes.spared += unconfirmed([loss], given_up)
+        if reason and loss.name not in confirmed:
+            changes.deletions.remove(key)
+            changes.spared += unconfirmed([loss], confirmed)
             owned = [other for other in changes.former if vhost_of(other) == key[1]] if key[0] == "vhosts" else [key]
             changes.ledger |= {other: changes.former[other] for other in owned}
-    changes.words += [f"{describe(key)}: removed" for key in changes.goes]
+    changes.descriptions += [f"{describe(key)}: removed" for key in changes.deletions]
 
 
 def _used_by_others(changes: Plan, key: Key, queues: Iterable[queue_usage.Queue]) -> str:
     """Describe the undeclared objects that would be deleted together with an exchange or virtual host."""
     if key[0] == "exchanges":
-        lost = {other for other in changes.has if other[0] == "bindings" and key in dependencies(other)}
+        lost = {other for other in changes.existing if other[0] == "bindings" and key in dependencies(other)}
     elif key[0] == "vhosts":
-        lost = {other for other in changes.has if other[0] in CONTENT and other[1] == key[1]}
+        lost = {other for other in changes.existing if other[0] in CONTENT and other[1] == key[1]}
         lost |= {("queues", *queue) for queue in queues}
     else:
         return ""
@@ -280,8 +282,8 @@ def apply_plan(client: Client, member: str, changes: Plan) -> None:
     for user, limit in changes.cleared:
         client.request_member(member, f"/user-limits{path(user, limit)}", method="DELETE")
     # A shovel that runs while its virtual host is deleted leaves an orphaned queue behind.
-    links = [key for key in changes.has if key[0] == "parameters" and ("vhosts", key[1]) in changes.goes]
-    for key in [*(key for key in links if key[2] not in (LIMITS, OPERATOR)), *changes.goes]:
+    links = [key for key in changes.existing if key[0] == "parameters" and ("vhosts", key[1]) in changes.deletions]
+    for key in [*(key for key in links if key[2] not in (LIMITS, OPERATOR)), *changes.deletions]:
         try:
             seconds = VHOST_DELETE_TIMEOUT if key[0] == "vhosts" else REQUEST_TIMEOUT
             client.request_member(member, _deletion_path(client, member, key), method="DELETE", seconds=seconds)

@@ -24,7 +24,7 @@ def test_running_cluster_version_is_found_in_the_mirror(tmp_path: Path) -> None:
     del document["artifacts"]["consul"]["build"]
     site.write_text(yaml.safe_dump(document))
     assert lock_file_for("1.99.0", site, tmp_path, tmp_path) == site
-    with pytest.raises(AnsibleError, match=f"names 1.99.0 and the mirror has no {shipped.version}"):
+    with pytest.raises(AnsibleError, match=f"pins 1.99.0 and the mirror has no {shipped.version}"):
         lock_file_for(shipped.version, site, tmp_path, tmp_path)
     artifact_directory = mirror.Mirror(tmp_path, "amd64", "build").directory_for(shipped)
     artifact_directory.mkdir()

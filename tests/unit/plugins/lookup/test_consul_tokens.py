@@ -40,12 +40,12 @@ def test_token_values_follow_the_rotation_phase(secret: Secret, secrets: list[st
 @pytest.mark.parametrize(
     ("declaration", "policy", "message"),
     [
-        ({}, UUID, "consul_tokens.shop.secret: has to name a secret"),
-        (None, UUID, "consul_tokens.shop.secret: has to name a secret"),
+        ({}, UUID, "consul_tokens.shop.secret: must name a secret"),
+        (None, UUID, "consul_tokens.shop.secret: must name a secret"),
         (
             {"secret": "consul/shop", "policy": "x"},
             UUID,
-            "consul_tokens.shop.policy: is not known; a token has secret, ",
+            "consul_tokens.shop.policy: unknown key; a token takes secret, ",
         ),
         ({"secret": "consul/shop"}, Policy(rotation="dual"), "declare consul/shop with `alphabet: uuid`"),
         ({"secret": "consul/shop"}, Policy(alphabet="uuid", rotation="alternate"), "and `rotation: dual`"),

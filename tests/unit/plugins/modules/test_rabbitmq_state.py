@@ -34,7 +34,7 @@ def module_options(certificate: Path, **members: Server) -> dict[str, Any]:
 
 
 def test_definitions_are_read_once_before_the_first_write(server: Server, certificate: Path) -> None:
-    with pytest.raises(Failed, match=r"no effect after 3 attempts: vhost shop: made"):
+    with pytest.raises(Failed, match=r"no effect after 3 attempts: vhost shop: created"):
         reconcile(module_options(certificate, a=server), check=False)
     assert [f"{item[0]} {item[1]}" for item in server.asked[:3]] == [
         "GET /api/whoami",
@@ -46,12 +46,12 @@ def test_definitions_are_read_once_before_the_first_write(server: Server, certif
 def test_local_member_is_queried_first_with_fallback_to_another(
     serve: Serve, server: Server, certificate: Path
 ) -> None:
-    assert reconcile(module_options(certificate, b=server, a=serve({})), check=True)["steps"] == ["vhost shop: made"]
+    assert reconcile(module_options(certificate, b=server, a=serve({})), check=True)["steps"] == ["vhost shop: created"]
     down = serve({"/api/whoami": NO_RESPONSE})
     assert reconcile(module_options(certificate, b=down, a=server), check=True)["changed"]
     assert len(down.asked) == 1
     assert reconcile(module_options(certificate, a=down), check=True)["steps"][0].startswith(
-        "all that is declared, once it runs"
+        "all declared objects, once RabbitMQ runs"
     )
 
 

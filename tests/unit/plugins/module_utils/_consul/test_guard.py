@@ -30,18 +30,18 @@ def healthy_except(*changed: Server, **extra: Any) -> ClusterView:
     return replace(HEALTHY, servers={**HEALTHY.servers, **{member.name: member for member in changed}}, **extra)
 
 
-C_DOWN = healthy_except(server("c", healthy=False, alive=False), silent={"c": "refused"})
+C_DOWN = healthy_except(server("c", healthy=False, alive=False), unreachable={"c": "refused"})
 
 
 @pytest.mark.parametrize(
-    ("reading", "name", "reasons"),
+    ("view", "name", "reasons"),
     [
         pytest.param(HEALTHY, "a", [], id="the leader"),
         pytest.param(HEALTHY, "b", [], id="a follower"),
         pytest.param(
             C_DOWN,
             "b",
-            ["c does not answer: refused", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c is unreachable: refused", "1 healthy of 3 voters would be left, and the quorum is 2"],
             id="another server is down",
         ),
         pytest.param(
@@ -51,29 +51,29 @@ C_DOWN = healthy_except(server("c", healthy=False, alive=False), silent={"c": "r
             id="another server is partitioned",
         ),
         pytest.param(
-            healthy_except(silent={"c": "refused"}),
+            healthy_except(unreachable={"c": "refused"}),
             "b",
-            ["c does not answer: refused", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c is unreachable: refused", "1 healthy of 3 voters would be left, and the quorum is 2"],
             id="another server has just died",
         ),
         pytest.param(
-            healthy_except(deaf=frozenset("c")),
+            healthy_except(leaderless=frozenset("c")),
             "b",
-            ["c does not hear from the leader yet", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c has no contact with the leader yet", "1 healthy of 3 voters would be left, and the quorum is 2"],
             id="another server has just started",
         ),
         pytest.param(C_DOWN, "c", [], id="the server itself is down"),
         pytest.param(
             healthy_except(server("c", voter=False)),
             "b",
-            ["c has no vote yet", "1 healthy of 2 voters would be left, and the quorum is 2"],
+            ["c is not a voter yet", "1 healthy of 2 voters would be left, and the quorum is 2"],
             id="another server is not a voter yet",
         ),
         pytest.param(
             healthy_except(server("c", healthy=False)),
             "b",
             [
-                "c is not healthy: it trails the leader, or does not hear from it",
+                "c is not healthy: it lags behind the leader or has lost contact",
                 "1 healthy of 3 voters would be left, and the quorum is 2",
             ],
             id="another server lags",
@@ -84,16 +84,18 @@ C_DOWN = healthy_except(server("c", healthy=False, alive=False), silent={"c": "r
             ["c has not joined the cluster", "1 healthy of 2 voters would be left, and the quorum is 2"],
             id="another server never joined",
         ),
-        pytest.param(healthy_except(replace(server("a"), leader=False)), "b", ["no server leads"], id="no leader"),
-        pytest.param(ClusterView(NAMES, error="no leader"), "b", ["Consul can't be asked: no leader"], id="no quorum"),
+        pytest.param(
+            healthy_except(replace(server("a"), leader=False)), "b", ["no server is the leader"], id="no leader"
+        ),
+        pytest.param(ClusterView(NAMES, error="no leader"), "b", ["cannot query Consul: no leader"], id="no quorum"),
         pytest.param(ClusterView(("a",), {}, {"a": server("a")}), "a", [], id="single server"),
         pytest.param(
-            ClusterView(NAMES, alone=frozenset(NAMES), error="no leader"), "a", [], id="cluster never bootstrapped"
+            ClusterView(NAMES, unjoined=frozenset(NAMES), error="no leader"), "a", [], id="cluster never bootstrapped"
         ),
     ],
 )
-def test_guard_lists_reasons_against_stopping_a_server(reading: ClusterView, name: str, reasons: list[str]) -> None:
-    assert State(reading).reasons(name) == reasons
+def test_guard_lists_reasons_against_stopping_a_server(view: ClusterView, name: str, reasons: list[str]) -> None:
+    assert State(view).reasons(name) == reasons
 
 
 def test_successor_is_most_current_healthy_voter_if_transfer_is_supported() -> None:
@@ -107,61 +109,63 @@ def test_successor_is_most_current_healthy_voter_if_transfer_is_supported() -> N
 def test_server_has_recovered_once_it_is_a_healthy_voter() -> None:
     state = State(HEALTHY)
     assert state.missing("b", state) == []
-    assert State(healthy_except(server("b", voter=False))).missing("b", state) == ["b has no vote yet"]
-    assert State(C_DOWN).missing("c", state) == ["c does not answer: refused"]
-    assert State(healthy_except(deaf=frozenset("b"))).missing("b", state) == ["b does not hear from the leader yet"]
+    assert State(healthy_except(server("b", voter=False))).missing("b", state) == ["b is not a voter yet"]
+    assert State(C_DOWN).missing("c", state) == ["c is unreachable: refused"]
+    assert State(healthy_except(leaderless=frozenset("b"))).missing("b", state) == [
+        "b has no contact with the leader yet"
+    ]
     assert State(ClusterView(NAMES, error="no leader")).missing("b", state) == ["no leader"]
 
 
 @pytest.mark.parametrize(
-    ("reading", "message"),
+    ("view", "message"),
     [
         (C_DOWN, ""),
         (
             healthy_except(server("b", healthy=False, alive=False)),
-            "c stays: of the 2 servers without it, b is not healthy, and 2",
+            "c was not removed: of the 2 remaining servers, b is not healthy, and quorum needs 2",
         ),
         (ClusterView(("c",), {}, {"c": server("c")}), "c is the only server"),
-        (ClusterView(NAMES, error="no leader"), "c stays: no leader"),
+        (ClusterView(NAMES, error="no leader"), "c was not removed: no leader"),
     ],
 )
-def test_server_removal_requires_a_healthy_remaining_quorum(reading: ClusterView, message: str) -> None:
+def test_server_removal_requires_a_healthy_remaining_quorum(view: ClusterView, message: str) -> None:
     if not message:
-        removal.check_removable("c", reading)
+        removal.check_removable("c", view)
         return
     with pytest.raises(Failed, match=message):
-        removal.check_removable("c", reading)
+        removal.check_removable("c", view)
 
 
-RING = {"NumNodes": 3, "Keys": {"old": 3}, "PrimaryKeys": {"old": 3}}
+RING = {"NumNodes": 3, "Keys": {"K1": 3}, "PrimaryKeys": {"K1": 3}}
 
 
 @pytest.mark.parametrize(
-    ("reading", "extra", "problems"),
+    ("view", "extra", "problems"),
     [
         (HEALTHY, health.SecurityState([RING]), []),
-        (C_DOWN, health.SecurityState(), ["c does not answer: refused"]),
-        (healthy_except(server("d")), health.SecurityState(), ["d is a server, and nobody declared it"]),
+        (C_DOWN, health.SecurityState(), ["c is unreachable: refused"]),
+        (healthy_except(server("d")), health.SecurityState(), ["d is a server but is not declared"]),
         (
             healthy_except(replace(server("c"), version="1.15.0")),
             health.SecurityState(),
-            ["servers of several versions: b has 1.14.11, c has 1.15.0; an upgrade was cut off, run it again"],
+            ["servers run different versions: b runs 1.14.11, c runs 1.15.0; an upgrade was interrupted, rerun it"],
         ),
         (
             HEALTHY,
-            health.SecurityState([{**RING, "Keys": {"old": 3, "new": 2}}], open_door=True),
+            health.SecurityState([{**RING, "Keys": {"K1": 3, "K2": 2}}], anonymous_read=True),
             [
-                "not all members have the same gossip keys; a run of the site brings them together",
-                "a client without a token may read keys: the default policy is not deny",
+                "gossip keys differ between members; deploy the site to synchronize them",
+                "a client without a token can read keys: the default ACL policy is not deny",
             ],
         ),
-        (ClusterView(NAMES, error="no leader"), health.SecurityState(), ["the cluster can't be asked: no leader"]),
+        (ClusterView(NAMES, error="no leader"), health.SecurityState(), ["cannot query the cluster: no leader"]),
     ],
 )
 def test_health_check_reports_cluster_problems(
-    reading: ClusterView, extra: health.SecurityState, problems: list[str]
+    view: ClusterView, extra: health.SecurityState, problems: list[str]
 ) -> None:
-    assert health.find_problems(NAMES, reading, extra) == problems
+    assert health.find_problems(NAMES, view, extra) == problems
 
 
 def test_mixed_versions_are_accepted_during_an_upgrade() -> None:
@@ -180,10 +184,10 @@ def test_mixed_versions_are_accepted_during_an_upgrade() -> None:
         pytest.param({"a": [], "b": ["a", "b"], "c": "refused"}, True, id="one server knows of a cluster"),
         pytest.param(
             {"a": [], "b": [], "c": "refused"},
-            "c may have its data, but does not answer",
+            "c may have cluster data but is unreachable",
             id="one server is unreachable",
         ),
-        pytest.param({"a": "refused", "b": "refused"}, "a, b may have its data", id="all servers are unreachable"),
+        pytest.param({"a": "refused", "b": "refused"}, "a, b may have cluster data", id="all servers are unreachable"),
     ],
 )
 def test_existing_cluster_is_detected_from_server_responses(found: dict[str, Any], expected: bool | str) -> None:
@@ -194,27 +198,27 @@ def test_existing_cluster_is_detected_from_server_responses(found: dict[str, Any
 @pytest.mark.parametrize(
     ("ring", "accepted", "former", "requests"),
     [
-        pytest.param(RING, ["old"], [], [], id="unchanged"),
-        pytest.param(RING, ["old", "new"], [], [("POST", "new")], id="key added"),
+        pytest.param(RING, ["K1"], [], [], id="unchanged"),
+        pytest.param(RING, ["K1", "K2"], [], [("POST", "K2")], id="key added"),
         pytest.param(
-            {**RING, "Keys": {"old": 3, "new": 2}},
-            ["old", "new"],
+            {**RING, "Keys": {"K1": 3, "K2": 2}},
+            ["K1", "K2"],
             [],
-            [("POST", "new")],
+            [("POST", "K2")],
             id="one member lacks the new key",
         ),
         pytest.param(
-            {**RING, "Keys": {"old": 3, "new": 3}}, ["new", "old"], [], [("PUT", "new")], id="primary key switched"
+            {**RING, "Keys": {"K1": 3, "K2": 3}}, ["K2", "K1"], [], [("PUT", "K2")], id="primary key switched"
         ),
         pytest.param(
-            {"NumNodes": 3, "Keys": {"old": 3, "new": 3}, "PrimaryKeys": {"new": 3}},
-            ["new"],
-            ["old", "older"],
-            [("DELETE", "old")],
+            {"NumNodes": 3, "Keys": {"K1": 3, "K2": 3}, "PrimaryKeys": {"K2": 3}},
+            ["K2"],
+            ["K1", "K0"],
+            [("DELETE", "K1")],
             id="old key retired",
         ),
-        pytest.param({**RING, "Keys": {"old": 3, "theirs": 3}}, ["old"], [], [], id="unmanaged key is kept"),
-        pytest.param(RING, [], ["old"], [], id="no keys declared"),
+        pytest.param({**RING, "Keys": {"K1": 3, "theirs": 3}}, ["K1"], [], [], id="unmanaged key is kept"),
+        pytest.param(RING, [], ["K1"], [], id="no keys declared"),
     ],
 )
 def test_gossip_keyring_plan_follows_the_secret(
@@ -222,4 +226,4 @@ def test_gossip_keyring_plan_follows_the_secret(
 ) -> None:
     found = plan([ring], accepted, former)
     assert [request[:2] for request in found] == requests
-    assert not any(key in request.words for request in found for key in ("new", "older"))
+    assert not any(key in request.description for request in found for key in ("K0", "K1", "K2"))

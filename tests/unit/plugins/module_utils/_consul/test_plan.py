@@ -63,7 +63,7 @@ def live_state(declared: model.DesiredState) -> dict[Key, LiveObject]:
 
 
 def descriptions(steps: Any) -> list[str]:
-    return [step.words for step in steps]
+    return [step.description for step in steps]
 
 
 def test_dependent_objects_are_added_last_and_removed_first() -> None:
@@ -180,16 +180,19 @@ def test_empty_and_computed_fields_are_ignored_in_comparison() -> None:
 @pytest.mark.parametrize(
     ("declaration", "reported"),
     [
-        ({"policies": {"shop": {}}}, "policies.shop.rules: a policy has rules"),
-        ({"policies": {"shop": {"rules": "x", "rule": "y"}}}, "policies.shop.rule: a policy has rules"),
-        ({"policies": {"my shop": {"rules": "x"}}}, "policy my shop: a name has letters"),
-        ({"policies": {"shop": None}}, "policies.shop: has to be a mapping"),
-        ({"roles": {"web": {"policy": "x"}}}, "roles.web.policy: is not known; there are policies, services"),
-        ({"roles": {"web": {"policies": [1]}}}, "roles.web.policies: has to be a list of names"),
+        ({"policies": {"shop": {}}}, "policies.shop.rules: a policy takes rules"),
+        ({"policies": {"shop": {"rules": "x", "rule": "y"}}}, "policies.shop.rule: a policy takes rules"),
+        ({"policies": {"my shop": {"rules": "x"}}}, "policy my shop: a name may contain only letters"),
+        ({"policies": {"shop": None}}, "policies.shop: must be a mapping"),
+        ({"roles": {"web": {"policy": "x"}}}, "roles.web.policy: unknown key; valid keys are policies, services"),
+        ({"roles": {"web": {"policies": [1]}}}, "roles.web.policies: must be a list of names"),
         ({"config_entries": [{"Kind": "service-defaults"}]}, r"config_entries\[0\]: needs Kind and Name"),
-        ({"intentions": {"db": {"web": "yes"}}}, "intentions.db.web: name who may connect, each with allow or deny"),
-        ({"intentions": {"db": {}}}, "intentions.db.: name who may connect"),
-        ({"queries": {"db": {"Service": "db"}}}, "queries.db: needs Service, as Consul's interface takes it"),
+        (
+            {"intentions": {"db": {"web": "yes"}}},
+            "intentions.db.web: list the source services, each with allow or deny",
+        ),
+        ({"intentions": {"db": {}}}, "intentions.db.: list the source services"),
+        ({"queries": {"db": {"Service": "db"}}}, "queries.db: needs Service, in Consul's API format"),
         ({"queries": {"db": {"Service": {"Service": "db"}, "Token": "x"}}}, "queries.db.Token: cannot be declared"),
         ({"kv": {"holdfast/limit": 1}}, "kv.holdfast/limit: a key must not be empty or begin with / or holdfast/"),
         ({"kv": {"/shop/limit": 1}}, "kv./shop/limit: a key must not"),
@@ -203,8 +206,8 @@ def test_empty_and_computed_fields_are_ignored_in_comparison() -> None:
             {"acl_tokens": [*EVERYTHING["acl_tokens"], {**EVERYTHING["acl_tokens"][0], "name": "till"}]},
             "tokens.till.secret: token shop has the same value",
         ),
-        ({"kv": {"shop/limit": None}}, 'kv.shop/limit: has no value; write ""'),
-        ({"kv": {"shop/limit": "x" * 400000}}, "kv.shop/limit: has 400000 bytes"),
+        ({"kv": {"shop/limit": None}}, 'kv.shop/limit: has no value; use ""'),
+        ({"kv": {"shop/limit": "x" * 400000}}, "kv.shop/limit: is 400000 bytes long"),
         (
             {
                 "intentions": EVERYTHING["intentions"],

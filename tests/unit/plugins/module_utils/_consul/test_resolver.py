@@ -39,7 +39,7 @@ def test_forwarder_becomes_the_first_nameserver(tmp_path: Path, before: str | No
 @pytest.mark.parametrize(
     ("target", "upstreams", "problem"),
     [
-        ("run/resolvconf/resolv.conf", "", "is a link to"),
+        ("run/resolvconf/resolv.conf", "", "is a symlink to"),
         ("run/systemd/resolve/stub-resolv.conf", f"nameserver 10.0.0.1\n{LINE}", "not the first global name server"),
         ("run/systemd/resolve/stub-resolv.conf", LINE, ""),
     ],

@@ -30,14 +30,14 @@ def state(needed: dict[str, str] | None = None, alarms: tuple[str, ...] = (), **
     ("state", "reasons"),
     [
         (state(), []),
-        (state(c="refused", a=WITHOUT_C, b=WITHOUT_C), ["b sees that rabbit@c.x does not run", "c is down: refused"]),
+        (state(c="refused", a=WITHOUT_C, b=WITHOUT_C), ["b reports rabbit@c.x as not running", "c is down: refused"]),
         (state(needed={"a": "queue x has no majority"}), ["queue x has no majority"]),
         (state(needed={"b": "queue x has no majority"}), []),
         (
             state(alarms=("memory",)),
-            ["memory (free memory or disk space there, or correct rabbitmq_memory or rabbitmq_disk_free)"],
+            ["memory (free up memory or disk space on that node, or correct rabbitmq_memory or rabbitmq_disk_free)"],
         ),
-        (state(b=View(ALL_RUNNING.nodes, ["rabbit@c.x"])), ["b has lost touch with rabbit@c.x"]),
+        (state(b=View(ALL_RUNNING.nodes, ["rabbit@c.x"])), ["b is partitioned from rabbit@c.x"]),
         (State({"a": "rabbit@a.x"}, {"a": View({"rabbit@a.x": True})}), []),
     ],
 )
@@ -56,7 +56,7 @@ def test_member_has_recovered_once_its_replicas_are_in_sync() -> None:
     before = state(needed={"b": "queue y has one replica"})
     assert state(needed={"b": "queue y has one replica"}).missing("a", before) == []
     lagging = state(needed={"b": "queue x has no majority"})
-    assert lagging.missing("a", before) == ["replicas of a don't follow yet: queue x has no majority"]
+    assert lagging.missing("a", before) == ["the replicas on a are not in sync yet: queue x has no majority"]
 
 
 EMPTY_HOST = member.Host("rabbit@c.x", has_data=False)
@@ -87,9 +87,9 @@ def test_membership_state_follows_from_local_data_and_peer_views(
         (
             member.Host("rabbit@c.x", has_data=True, runs=True),
             {"a": View({"rabbit@a.x": True})},
-            "a cluster of its own",
+            "runs as a separate cluster",
         ),
-        (EMPTY_HOST, {"a": View({"rabbit@a.x": True}), "b": View({"rabbit@b.x": True})}, "are not one cluster"),
+        (EMPTY_HOST, {"a": View({"rabbit@a.x": True}), "b": View({"rabbit@b.x": True})}, "form separate clusters"),
         (member.Host("rabbit@c.x", has_data=False, others=("rabbit@old.x",)), {}, "holdfast remove old.x"),
     ],
 )
@@ -115,7 +115,7 @@ def test_empty_unjoined_members_of_an_interrupted_run_are_detected(clusters: str
     """clusters: the nodes that each of a, b and c sees. holding: the members that are not empty."""
 
     class FakeClient:
-        def ask(self, name: str, path: str) -> list[dict[str, str]]:
+        def request_member(self, name: str, path: str) -> list[dict[str, str]]:
             has_vhost = name in holding.split()
             return [{"name": "/"}, *([{"name": "app"}] if has_vhost else [])] if "vhosts" in path else []
 
@@ -137,8 +137,9 @@ def test_data_directory_reveals_own_data_and_other_node_names(tmp_path: Path) ->
 def test_health_check_reports_member_and_replication_problems() -> None:
     views: dict[str, View | str] = {"a": View({**WITHOUT_C.nodes, "rabbit@d.x": True}), "b": ALL_RUNNING}
     assert health.check_membership(NODES, {**views, "c": "refused"}) == [
-        "c gives no answer: refused",
-        "rabbit@d.x is a member, and nobody declared it; one that is gone for good is taken out by `holdfast remove`",
+        "c does not respond: refused",
+        "rabbit@d.x is a cluster member but is not declared; if it is permanently gone, "
+        "remove it with `holdfast remove`",
     ]
     queue = {"vhost": "v", "name": "q", "type": "quorum", "members": ["a", "b", "c"], "online": ["a", "b", "c"]}
     assert health.check_replication([queue], 3) == []
@@ -159,7 +160,7 @@ def test_the_guard_waits_for_the_stream_coordinator_after_a_join() -> None:
 def test_alarm_message_does_not_name_the_queried_member(serve: Serve, certificate: Path) -> None:
     alarm = (503, b'{"alarms": [{"resource": "disk space", "node": "rabbit@b.x"}]}')
     client = Client({"a": serve({"/api/health/checks/alarms": alarm}).url}, str(certificate), "holdfast", "x")
-    assert client.health_check("a", "alarms") == "alarms are up: disk space of rabbit@b.x"
+    assert client.health_check("a", "alarms") == "active alarms: disk space of rabbit@b.x"
 
 
 def test_versions_are_queried_by_the_health_check_and_not_for_views(serve: Serve, certificate: Path) -> None:
@@ -171,5 +172,5 @@ def test_versions_are_queried_by_the_health_check_and_not_for_views(serve: Serve
     client = Client({name: server.url for name, server in servers.items()}, str(certificate), "holdfast", "x")
     assert get_views(client) == dict.fromkeys(servers, View({"rabbit@a.x": True}, []))
     assert [len(server.asked) for server in servers.values()] == [1, 1]
-    assert health.check_versions(client, ["a", "b"]) == ["the members have different versions: 4.0.5, 4.1.0"]
+    assert health.check_versions(client, ["a", "b"]) == ["the members run different versions: 4.0.5, 4.1.0"]
     assert health.check_versions(client, ["b"]) == []

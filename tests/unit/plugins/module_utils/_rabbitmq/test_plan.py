@@ -25,7 +25,7 @@ VHOSTS: dict[str, Any] = {
         "bindings": [{"source": "events", "queue": "orders", "routing_key": "order.#"}],
         "policies": {"short": {"pattern": "^orders$", "definition": {"max-length": 1000}, "priority": "1"}},
         "operator_policies": {"most": {"pattern": ".*", "definition": {"max-length": 9000}}},
-        "parameters": {"shovel": {"move": {"src-uri": "amqps://u:geheim@there", "src-queue": "a"}}},
+        "parameters": {"shovel": {"move": {"src-uri": "amqps://u:hunter2@there", "src-queue": "a"}}},
     }
 }
 USERS = [
@@ -59,7 +59,7 @@ def passwords(users: list[dict[str, Any]] = USERS) -> dict[str, str | None]:
 
 def test_plan_is_empty_after_it_was_applied() -> None:
     plan = rules.plan(wanted(), passwords(), converged())
-    assert (plan.writes, plan.goes, plan.obstacles, plan.words) == ({}, [], [], [])
+    assert (plan.writes, plan.deletions, plan.conflicts, plan.descriptions) == ({}, [], [], [])
     assert plan.ledger == rules.read_ledger(converged())
 
 
@@ -76,20 +76,20 @@ def test_changed_password_is_written_but_not_reported() -> None:
     users = [{**USERS[0], "password": "two"}]
     plan = rules.plan(wanted(users=users), passwords(users), converged())
     assert list(plan.writes) == ["users"]
-    assert plan.words == ["user shop: another password"]
+    assert plan.descriptions == ["user shop: set password"]
 
 
 def test_diff_masks_the_credentials_of_another_broker() -> None:
     plan = rules.plan(wanted(), passwords(), {})
     assert any("amqps://***@there" in line for line in plan.after)
-    assert not any("geheim" in line for line in [*plan.after, *plan.words])
+    assert not any("hunter2" in line for line in [*plan.after, *plan.descriptions])
 
 
 def test_existing_queue_of_another_type_blocks_the_declared_queue() -> None:
     vhosts = copy.deepcopy(VHOSTS)
     vhosts["shop"]["queues"]["orders"] = {"type": "classic"}
     plan = rules.plan(wanted(vhosts), passwords(), converged())
-    assert [line.split(" is there")[0] for line in plan.obstacles] == ["queue shop/orders"]
+    assert [line.split(" exists as")[0] for line in plan.conflicts] == ["queue shop/orders"]
     assert "queues" not in plan.writes
 
 
@@ -98,7 +98,7 @@ def test_only_previously_declared_unmodified_objects_are_deleted() -> None:
     live["policies"].append({"vhost": "shop", "name": "by-hand", "pattern": ".*", "definition": {"max-length": 1}})
     live["exchanges"][0]["type"] = "fanout"  # deleted and recreated manually
     plan = rules.plan(wanted({"shop": {}}, []), {}, live)
-    assert [model.describe(key) for key in plan.goes] == [
+    assert [model.describe(key) for key in plan.deletions] == [
         "operator policy shop/most",
         "parameter shop/shovel/move",
         "limits of shop",
@@ -108,38 +108,38 @@ def test_only_previously_declared_unmodified_objects_are_deleted() -> None:
         "permission shop/shop",
         "user shop",
     ]
-    assert plan.left == ["exchange shop/events is declared no more, and stays: somebody has changed it since"]
+    assert plan.kept == ["exchange shop/events is no longer declared, but was kept because it was modified manually"]
 
 
 def test_vhost_deletion_covers_its_contents_in_one_step() -> None:
     plan = rules.plan(wanted({}, USERS), passwords(), converged())
-    assert [model.describe(key) for key in plan.goes] == ["vhost shop"]
+    assert [model.describe(key) for key in plan.deletions] == ["vhost shop"]
 
 
 def test_a_newer_ledger_is_refused() -> None:
-    with pytest.raises(Failed, match="a newer Holdfast wrote it"):
+    with pytest.raises(Failed, match="a newer version of Holdfast wrote it"):
         rules.read_ledger({"global_parameters": [{"name": rules.LEDGER, "value": {"format": 2}}]})
 
 
 @pytest.mark.parametrize(
     ("vhosts", "reason"),
     [
-        ({"a": {"queue": {}}}, "rabbitmq_vhosts.a.queue: is not known"),
-        ({"a": {"queues": ["b"]}}, r"rabbitmq_vhosts.a.queues: \['b'\] is no mapping"),
-        ({"a": {"queues": {"b": {"durable": "perhaps"}}}}, "queues.b.durable: 'perhaps' is no truth"),
+        ({"a": {"queue": {}}}, "rabbitmq_vhosts.a.queue: unknown key"),
+        ({"a": {"queues": ["b"]}}, r"rabbitmq_vhosts.a.queues: \['b'\] is not a valid mapping"),
+        ({"a": {"queues": {"b": {"durable": "perhaps"}}}}, "queues.b.durable: 'perhaps' is not a valid boolean"),
         (
             {"a": {"policies": {"b": {"pattern": False}}}},
-            "policies.b.pattern: False is no text; put the word into quotes",
+            "policies.b.pattern: False is not a valid string; put the value in quotes",
         ),
-        ({"a": {"limits": {"max-queues": "many"}}}, "limits.max-queues: 'many' is no whole number"),
-        ({"a": {"bindings": [{"source": "x"}]}}, r"bindings\[0\]: needs a source, and a queue"),
+        ({"a": {"limits": {"max-queues": "many"}}}, "limits.max-queues: 'many' is not a valid integer"),
+        ({"a": {"bindings": [{"source": "x"}]}}, r"bindings\[0\]: needs a source, and either a destination queue"),
         ({"a": {"policies": {"p": {"definition": {"max-length": 1}}}}}, "policies.p: needs a pattern"),
-        ({"a": {"policies": {"p": {"pattern": ["x", "y"]}}}}, "policies.p.pattern: must be one string"),
+        ({"a": {"policies": {"p": {"pattern": ["x", "y"]}}}}, "policies.p.pattern: must be a single string"),
         ({"a": {"default_queue_type": "lazy"}}, "default_queue_type: 'lazy' is not one of quorum, stream, classic"),
         ({"a": {"queues": {"b": {"auto_delete": True}}}}, "queues.b: only a queue with `type: classic`"),
         ({"a": {"exchanges": {"amq.topic": {}}}}, "exchanges.amq.topic: RabbitMQ reserves"),
-        ({"a": {"limits": {"max-channels": 1}}}, "limits.max-channels: is not known"),
-        ({"a": {"limits": {"max-queues": True}}}, "limits.max-queues: True is no whole number"),
+        ({"a": {"limits": {"max-channels": 1}}}, "limits.max-channels: unknown key"),
+        ({"a": {"limits": {"max-queues": True}}}, "limits.max-queues: True is not a valid integer"),
     ],
 )
 def test_invalid_vhost_declaration_error_names_the_path(vhosts: dict[str, Any], reason: str) -> None:
@@ -161,7 +161,7 @@ def test_vhost_deletion_has_a_long_timeout_and_follows_its_shovels() -> None:
     timeouts = {}
 
     class FakeClient:
-        def ask(self, _member: str, path: str, *, method: str, seconds: float, **_: Any) -> None:
+        def request_member(self, _member: str, path: str, *, method: str, seconds: float, **_: Any) -> None:
             timeouts[f"{method} {path}"] = seconds
 
     rules.apply_plan(FakeClient(), "a", rules.plan(wanted({}, USERS), passwords(), converged()))
@@ -186,7 +186,7 @@ def test_every_export_format_of_a_virtual_host_is_read(exported: dict[str, Any])
 
 def test_a_changed_field_is_named_and_sent_as_metadata() -> None:
     plan = rules.plan(model.parse_vhosts({"a": {}}), {}, {"vhosts": [{"name": "a", "default_queue_type": "classic"}]})
-    assert plan.words == ['vhost a: set default_queue_type from "classic" to "quorum"']
+    assert plan.descriptions == ['vhost a: set default_queue_type from "classic" to "quorum"']
     assert plan.writes["vhosts"][0]["metadata"]["default_queue_type"] == "quorum"
 
 
@@ -197,15 +197,15 @@ def test_a_removed_user_limit_is_deleted() -> None:
 
 def test_removing_a_queue_that_a_declared_binding_needs_is_blocked() -> None:
     vhosts = {"shop": {**VHOSTS["shop"], "queues": {}}}
-    (obstacle,) = rules.plan(wanted(vhosts), passwords(), converged()).obstacles
-    assert obstacle.startswith("binding shop: events -> orders (order.#) needs queue shop/orders")
+    (conflict,) = rules.plan(wanted(vhosts), passwords(), converged()).conflicts
+    assert conflict.startswith("binding shop: events -> orders (order.#) needs queue shop/orders")
 
 
 def test_only_the_degraded_queues_are_removed_before_a_restart() -> None:
     before = converged({"shop": {"queues": {"stuck": {}, "renamed": {}}}})
     plan = rules.plan(wanted({"shop": {"queues": {"new": {}}}}), passwords(), before)
     early = rules.removals_of(plan, [("shop", "stuck"), ("shop", "foreign")])
-    assert (early.goes, early.writes, early.ledger) == ([("queues", "shop", "stuck")], {}, plan.former)
+    assert (early.deletions, early.writes, early.ledger) == ([("queues", "shop", "stuck")], {}, plan.former)
 
 
 def test_restore_skips_existing_and_no_longer_declared_objects() -> None:

@@ -45,5 +45,5 @@ def test_khepri_is_optional_until_a_version_requires_it() -> None:
 
 def test_a_host_joins_only_with_a_version_that_the_cluster_runs() -> None:
     member.require_version("c", "4.0.5", ["4.0.5", "4.1.8"])
-    with pytest.raises(Failed, match=r"c has rabbitmq-server 4\.2\.5, and the cluster runs 4\.0\.5"):
+    with pytest.raises(Failed, match=r"c has rabbitmq-server 4\.2\.5, but the cluster runs 4\.0\.5"):
         member.require_version("c", "4.2.5", ["4.0.5"])
