@@ -14,15 +14,15 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def continuous_requests(hosts: Iterable[str], ask: Callable[[str], int]) -> Iterator[Counter[int | str]]:
-    """Send requests to all hosts continuously, and count the outcomes: the result of `ask`, or the error message."""
+def continuous_requests(hosts: Iterable[str], request: Callable[[str], int]) -> Iterator[Counter[int | str]]:
+    """Send requests to all hosts continuously, and count the outcomes: the result of `request` or the error message."""
     outcomes: Counter[int | str] = Counter()
     stopped = threading.Event()
 
     def client(host: str) -> None:
         while not stopped.is_set():
             try:
-                outcomes[ask(host)] += 1
+                outcomes[request(host)] += 1
             except (OSError, http.client.HTTPException) as error:
                 outcomes[str(error)] += 1
             time.sleep(0.02)

@@ -39,7 +39,7 @@ def site(*services: str) -> dict[str, Any]:
 
 
 def evaluate_in_role(
-    directory: Path, role: str, inventory: Mapping[str, Any], shows: Mapping[str, str], **variables: Any
+    directory: Path, role: str, inventory: Mapping[str, Any], templates: Mapping[str, str], **variables: Any
 ) -> dict[str, Any]:
     """Evaluate expressions, or templates of the role (a path below `templates`), on the inventory's first host.
 
@@ -63,11 +63,13 @@ def evaluate_in_role(
         {
             "name": name,
             "ansible.builtin.debug": {
-                "msg": f"{{{{ lookup('ansible.builtin.template', '{show}') }}}}" if show.endswith(".j2") else show
+                "msg": f"{{{{ lookup('ansible.builtin.template', '{template}') }}}}"
+                if template.endswith(".j2")
+                else template
             },
             "ignore_errors": True,
         }
-        for name, show in shows.items()
+        for name, template in templates.items()
     ]
     (parts / "tasks/main.yml").write_text(json.dumps(tasks), encoding="utf-8")
     play = {"hosts": "all[0]", "gather_facts": False, "roles": [role]}
@@ -89,7 +91,7 @@ def evaluate_in_role(
     for part in run.stdout.split("\nTASK [")[1:]:
         task = part.partition("]")[0].partition(" : ")[2]
         results[task] = json.loads(part[part.index("{") : part.rindex("}") + 1])["msg"]
-    assert results.keys() == shows.keys(), run.stdout + run.stderr
+    assert results.keys() == templates.keys(), run.stdout + run.stderr
     return results
 
 

@@ -40,7 +40,7 @@ options:
 EXAMPLES = r"""
 - name: Write the dashboard page
   ansible.builtin.copy:
-    content: "{{ [asked] | holdfast.platform.dashboard_page(dashboards, hosts, 'north') }}"
+    content: "{{ [result] | holdfast.platform.dashboard_page(dashboards, hosts, 'north') }}"
     dest: /srv/www/dashboards.html
     mode: "0644"
   vars:
@@ -63,13 +63,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards.page
 
 
 def dashboard_page(
-    asked: Iterable[Mapping[str, Any]],
+    responses: Iterable[Mapping[str, Any]],
     dashboards: Iterable[Mapping[str, Any]],
     hosts: Iterable[Mapping[str, str]],
     site: str,
 ) -> str:
     """Render the page from the most complete result. Raises AnsibleFilterError if no query succeeded."""
-    results = list(asked)
+    results = list(responses)
     successful = [result for result in results if "answers" in result]
     if not successful:
         reasons = "; ".join(str(result.get("msg", "no reason given")) for result in results)

@@ -30,8 +30,8 @@ RETURN = r"""
 _raw:
   description:
     - A single item, the list of dashboards, starting with the site overview. With C(query), use the first item.
-    - A dashboard has C(name), C(title) and C(panels). A panel has C(title), C(shows) (how to read the panel), C(unit)
-      and C(query), in which C($zone) is a placeholder for the selected zones.
+    - A dashboard has C(name), C(title) and C(panels). A panel has C(title), C(description) (how to read the panel),
+      C(unit) and C(query), in which C($zone) is a placeholder for the selected zones.
   type: list
   elements: list
   sample:

@@ -13,7 +13,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: alertmanager, host: ops-a1, zone: a, integration: email}
             exp_annotations:
-              summary: "Alerts don't reach people by email: ops-a1 can't deliver them"
+              summary: "Alertmanager on ops-a1 cannot deliver notifications via email"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#alertsundelivered
 
   # A reload fails, and a member loses its running peer. The third member is down.

@@ -18,7 +18,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: etcd, host: data-c1, zone: c}
             exp_annotations:
-              summary: etcd on data-c1 does not answer hosts in other zones
+              summary: etcd on data-c1 is failing probes from other zones
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#endpointdown
 
   # A five-minute outage exhausts the 3-day budget, and the outage an hour later the 1-hour budget. No alert for a service that lost one of two members,
@@ -37,22 +37,22 @@ tests:
         exp_alerts:
           - exp_labels: &days {severity: warning, service: shop, window: 3d}
             exp_annotations:
-              summary: shop did not answer for 0.3245% of the last 3 days; 0.1% is allowed
+              summary: shop was unavailable for 0.3245% of the last 3 days; the error budget is 0.1%
               runbook_url: &burns https://example.org/holdfast/platform/docs/operations/alerts.md#errorbudgetburnratehigh
       - eval_time: 1570m
         alertname: ErrorBudgetBurnRateHigh
         exp_alerts:
           - exp_labels: {severity: critical, service: shop, window: 1h}
             exp_annotations:
-              summary: shop did not answer for 6.557% of the last hour; 0.1% is allowed
+              summary: shop was unavailable for 6.557% of the last hour; the error budget is 0.1%
               runbook_url: *burns
           - exp_labels: {severity: critical, service: shop, window: 6h}
             exp_annotations:
-              summary: shop did not answer for 2.493% of the last 6 hours; 0.1% is allowed
+              summary: shop was unavailable for 2.493% of the last 6 hours; the error budget is 0.1%
               runbook_url: *burns
           - exp_labels: *days
             exp_annotations:
-              summary: shop did not answer for 0.5729% of the last 3 days; 0.1% is allowed
+              summary: shop was unavailable for 0.5729% of the last 3 days; the error budget is 0.1%
               runbook_url: *burns
 
   - interval: 1m
@@ -66,7 +66,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: etcd, host: data-a1, zone: a}
             exp_annotations:
-              summary: etcd on data-a1 shows a certificate that ends in 6d 22h 50m 0s
+              summary: etcd on data-a1 serves a certificate that expires in 6d 22h 50m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateexpiringsoon
 
   # No prober probes a1 anymore. One of two probers is enough for b1.

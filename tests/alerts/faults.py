@@ -219,8 +219,8 @@ ROUNDS = (
         Fault(
             "AlertsUndelivered",
             "a receiver rejects notifications",
-            lambda _, pager: pager.deaf.add("/pulse"),
-            lambda _, pager: pager.deaf.discard("/pulse"),
+            lambda _, pager: pager.failing_paths.add("/pulse"),
+            lambda _, pager: pager.failing_paths.discard("/pulse"),
             takes=120,  # the Watchdog is sent once a minute and retried for another minute
             lasts=300,
         ),

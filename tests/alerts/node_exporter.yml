@@ -15,7 +15,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: node_exporter, host: data-a1, zone: a}
             exp_annotations:
-              summary: data-a1 in zone a has not answered for 5 minutes
+              summary: data-a1 in zone a has been unreachable for 5 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostdown
 
   - interval: 1m
@@ -30,7 +30,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, zone: a}
             exp_annotations:
-              summary: No host of zone a has answered for 2 minutes
+              summary: All hosts in zone a have been unreachable for 2 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#zonedown
 
   - interval: 1m
@@ -46,12 +46,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, host: data-a1, zone: a, mountpoint: /}
             exp_annotations:
-              summary: / of data-a1 is 91% full
+              summary: / on data-a1 is 91% full
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfull
 
   - interval: 1h
     input_series:
-      - {series: 'holdfast_certificate_expiry_timestamp_seconds{service="etcd", certificate="etcd", host="data-a1"}', values: 608400x5}      # 7 days and an hour
+      - {series: 'holdfast_certificate_expiry_timestamp_seconds{service="etcd", certificate="etcd", host="data-a1"}', values: 608400x5}  # 7 days and an hour
       - {series: 'holdfast_certificate_expiry_timestamp_seconds{service="redis", certificate="redis", host="data-a1"}', values: 9999999x5}
     alert_rule_test:
       - {eval_time: 1h, alertname: CertificateExpiringSoon, exp_alerts: []}
@@ -60,7 +60,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: etcd, certificate: etcd, host: data-a1}
             exp_annotations:
-              summary: The certificate etcd of etcd on data-a1 ends in 6d 23h 0m 0s
+              summary: Certificate etcd of etcd on data-a1 expires in 6d 23h 0m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#certificateexpiringsoon
 
   # Two disks each fill by 6% per hour, but one has plenty of space left.
@@ -77,7 +77,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, host: data-a1, zone: a, mountpoint: /}
             exp_annotations:
-              summary: / of data-a1 will be full within a day, if it goes on like this
+              summary: / on data-a1 is predicted to be full within a day
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#diskfillingup
 
   - interval: 1m
@@ -91,7 +91,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, host: data-a1}
             exp_annotations:
-              summary: The clock of data-a1 is 5s off
+              summary: The clock on data-a1 is off by 5s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#clockskew
 
   - interval: 5m
@@ -105,7 +105,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, host: data-a1, zone: a, bundle: redis}
             exp_annotations:
-              summary: 2 files of redis on data-a1 were changed by hand
+              summary: 2 files of bundle redis on data-a1 were changed manually
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#configurationdrift
 
   # /srv/data is remounted, / is read-only from the start, and /srv/archive is intentionally read-only.

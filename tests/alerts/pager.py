@@ -25,7 +25,7 @@ class Pager:
     def __init__(self, token: str) -> None:
         self.token = token
         self.all: list[Mapping[str, Any]] = []
-        self.deaf: set[str] = set()
+        self.failing_paths: set[str] = set()
         """Paths that respond with status 503."""
 
     def notifications(self, alert: str, **labels: str) -> list[Mapping[str, Any]]:
@@ -38,7 +38,7 @@ class Pager:
         """Record a notification and return the response status."""
         if authorization != f"Bearer {self.token}":
             return 401
-        if path in self.deaf:
+        if path in self.failing_paths:
             return 503
         self.all += [{"path": path, "at": time.time(), **alert} for alert in json.loads(body)["alerts"]]
         return 200

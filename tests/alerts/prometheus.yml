@@ -16,14 +16,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, job: redis, host: data-a1}
             exp_annotations:
-              summary: redis on data-a1 has not answered for 2 minutes
+              summary: redis on data-a1 has not responded for 2 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
       - eval_time: 0m
         alertname: Watchdog
         exp_alerts:
           - exp_labels: {severity: none}
             exp_annotations:
-              summary: Alerts get through
+              summary: Alert delivery is working
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#watchdog
 
   - interval: 1m
@@ -38,7 +38,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql, job: postgresql/patroni, host: data-a1}
             exp_annotations:
-              summary: postgresql/patroni on data-a1 has started 4 times within half an hour
+              summary: postgresql/patroni on data-a1 has restarted 4 times in 30 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#processcrashlooping
 
   # Both servers have the controller's metrics, and one may be out of date.
@@ -58,7 +58,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: redis, secret: redis/admin}
             exp_annotations:
-              summary: The rotation of redis/admin began 3h 0m 0s ago and has not ended
+              summary: The rotation of redis/admin started 3h 0m 0s ago and has not finished
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#rotationstuck
       - {eval_time: 1h, alertname: SecretRotationOverdue, exp_alerts: []}
       - eval_time: 2h
@@ -66,7 +66,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: kubernetes, secret: kubernetes/encryption}
             exp_annotations:
-              summary: kubernetes/encryption should have had a new value 7d 1h 0m 0s ago
+              summary: The rotation of kubernetes/encryption is overdue by 7d 1h 0m 0s
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#secretrotationoverdue
       - {eval_time: 1h, alertname: BackupRestoreUntested, exp_alerts: []}
       - eval_time: 2h
@@ -74,7 +74,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: postgresql}
             exp_annotations:
-              summary: "No copy of postgresql was restored for 35d 1h 0m 0s: nobody knows whether they are good"
+              summary: "Backups of postgresql have had no restore test for 35d 1h 0m 0s: they may not be restorable"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuprestoreuntested
 
   # Hourly backups fail from the fourth on. Then another member takes over and backs up to the other store.
@@ -95,7 +95,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, repository: backup-a1}
             exp_annotations:
-              summary: backup-a1 has had no new copy of redis for hours
+              summary: backup-a1 has had no new backup of redis for hours
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   # A daily backup is not overdue after a few hours.
@@ -111,7 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, repository: backup-a1}
             exp_annotations:
-              summary: backup-a1 has had no new copy of redis for hours
+              summary: backup-a1 has had no new backup of redis for hours
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
   # The last member goes down. A job with one member is left to MemberDown.
@@ -143,7 +143,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, service: redis}
             exp_annotations:
-              summary: "No host reports the backups of redis any more"
+              summary: "No host reports backup metrics for redis anymore"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backupmetricsmissing
 
   # Prometheus's own failures.

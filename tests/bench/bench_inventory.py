@@ -5,7 +5,7 @@
 
 Each row is the fastest of three `ansible-inventory --list` processes, pinned to one core, for a site file that lists
 that many hosts in three zones. The limit applies to CPU seconds, which equal the run time on a dedicated core.
-Wall-clock time is higher on a shared machine. `--programs` takes the bin directories of other Ansible installations.
+Wall-clock time is higher on a shared machine. `--bin-dirs` takes the bin directories of other Ansible installations.
 """
 
 from __future__ import annotations
@@ -70,13 +70,13 @@ def main() -> None:
     """Print one line for each installation and number of hosts; fail when 10,000 hosts take too long."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("hosts", nargs="*", type=int, default=[1000, 5000, 10000])
-    parser.add_argument("--programs", nargs="*", type=Path, default=[Path(sys.executable).parent])
+    parser.add_argument("--bin-dirs", nargs="*", type=Path, default=[Path(sys.executable).parent])
     args = parser.parse_args()
     slow = False
     print(f"{'core':<10}{'hosts':>8}{'CPU s':>8}{'clock s':>9}{'CPU ms per host':>17}{'MiB':>6}")
     with tempfile.TemporaryDirectory() as directory:
         source = Path(directory) / "site.yml"
-        for bin_directory in args.programs:
+        for bin_directory in args.bin_dirs:
             program = bin_directory / "ansible-inventory"
             version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
             core = version.split("core ", 1)[1].split("]", 1)[0]

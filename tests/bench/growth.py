@@ -75,7 +75,7 @@ def measure_sizes(site: str, run: Run) -> Iterator[tuple[int, dict[str, Any]]]:
         }
         run(inventory, **replay_environment, ANSWERS_KEEP="1")
         for count in SIZES:
-            shutil.rmtree(Path(directory, "asked"))
+            shutil.rmtree(Path(directory, "calls"))
             target = Path(directory, f"with-{count}")
             write_larger_inventory(inventory, target, like, count)
             for host, variables in listing(target)["_meta"]["hostvars"].items():

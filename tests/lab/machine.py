@@ -41,13 +41,13 @@ def run(argv: Sequence[str], *, stdin: str | None = None, what: str = "") -> str
     return result.stdout
 
 
-def require(programs: dict[str, str]) -> bool:
+def require(binaries: dict[str, str]) -> bool:
     """Install the packages for any missing executables. Return whether any were missing.
 
-    `programs` maps each executable to its package.
+    `binaries` maps each executable to its package.
     """
     path = os.environ.get("PATH", "") + ":/usr/sbin:/sbin"
-    missing = sorted({package for program, package in programs.items() if not shutil.which(program, path=path)})
+    missing = sorted({package for binary, package in binaries.items() if not shutil.which(binary, path=path)})
     if not missing:
         return False
     if os.geteuid() != 0 or not shutil.which("apt-get"):

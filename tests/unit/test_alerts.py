@@ -17,7 +17,7 @@ def test_duration_is_parsed_to_seconds(text: str, seconds: int) -> None:
 
 @pytest.mark.parametrize("text", ["30", "m", "5 m", "1x"])
 def test_invalid_duration_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match="is no duration"):
+    with pytest.raises(ValueError, match="is not a valid duration"):
         rules.seconds(text)
 
 

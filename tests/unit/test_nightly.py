@@ -13,7 +13,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 MAKE = """#!/bin/sh
-echo "$*" >> "$ASKED"
+echo "$*" >> "$CALLS"
 case "$*" in *"$FAILS"*) exit 2 ;; esac
 """
 
@@ -22,12 +22,12 @@ def nightly(directory: Path, *arguments: str, fails: str = "nothing") -> tuple[i
     """Return the exit status, the `make` calls except lab teardown, and the output."""
     (directory / "make").write_text(MAKE, encoding="utf-8")
     (directory / "make").chmod(0o755)
-    (directory / "asked").touch()
-    overrides = {"PATH": f"{directory}:{os.environ['PATH']}", "ASKED": str(directory / "asked"), "FAILS": fails}
+    (directory / "calls").touch()
+    overrides = {"PATH": f"{directory}:{os.environ['PATH']}", "CALLS": str(directory / "calls"), "FAILS": fails}
     result = subprocess.run(
         [ROOT / ".ci/nightly", *arguments], env=os.environ | overrides, capture_output=True, text=True, check=False
     )
-    make_calls = (directory / "asked").read_text(encoding="utf-8").splitlines()
+    make_calls = (directory / "calls").read_text(encoding="utf-8").splitlines()
     return (
         result.returncode,
         [line for line in make_calls if line != "lab-down LAB=nightly"],

@@ -55,7 +55,7 @@ class Options:
 
     @property
     def check(self) -> bool:
-        """Tell whether this is a dry run."""
+        """Return whether this is a dry run."""
         return "--check" in self.ansible or "-C" in self.ansible
 
 

@@ -62,7 +62,7 @@ def extra_vars(variables: Mapping[str, Value]) -> list[str]:
 
 
 def has_option(options: Sequence[str], long: str, short: str) -> bool:
-    """Tell whether an option is among Ansible's, with or without an attached value."""
+    """Return whether an option is among Ansible's, with or without an attached value."""
     return any(word.partition("=")[0] == long or word.startswith(short) for word in options)
 
 

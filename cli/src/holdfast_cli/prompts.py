@@ -23,7 +23,7 @@ INHERITED = re.compile(r"(?:^|[=@])(/dev/stdin|/dev/fd/\d+|/proc/self/fd/\d+)$|-
 
 
 def interactive() -> bool:
-    """Tell whether somebody can see and answer a question."""
+    """Return whether somebody can see and answer a question."""
     return sys.stdin is not None and sys.stdin.isatty()
 
 

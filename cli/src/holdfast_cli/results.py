@@ -31,7 +31,7 @@ class Format:
 
     @property
     def structured(self) -> bool:
-        """Tell whether stdout has to be JSON and nothing else."""
+        """Return whether stdout has to be JSON and nothing else."""
         return self.as_json or self.query is not None
 
     def validate(self) -> None:

@@ -33,7 +33,7 @@ def test_a_member_that_is_down_is_reported_unless_it_is_silenced(watch: Monitori
         watch.lab.run(HOST, "systemctl start redis-server")
     assert [alert["status"] for alert in fired] == ["firing"]
     assert fired[0]["path"] == "/pager"
-    assert fired[0]["annotations"]["summary"] == f"redis on {HOST} has not answered for 2 minutes"
+    assert fired[0]["annotations"]["summary"] == f"redis on {HOST} has not responded for 2 minutes"
     eventually(
         lambda: watch.notifications("MemberDown", host=HOST)[-1]["status"] == "resolved", 90, "the alert is resolved"
     )

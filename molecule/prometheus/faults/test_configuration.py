@@ -113,7 +113,7 @@ def test_a_failed_restart_leaves_the_other_server_running(watch: Monitoring) -> 
         running = [
             host for host in SERVERS if "=running" in watch.lab.run(host, "systemctl show -p SubState prometheus")
         ]
-    assert "may not stop now" in result.stdout, result.stdout
+    assert "cannot be stopped now" in result.stdout, result.stdout
     assert [event_time(watch, host, "prometheus", "ActiveEnter") in started for host in running] == [True]
 
 

@@ -30,7 +30,7 @@ def test_verify_reports_a_target_that_is_down(watch: Monitoring) -> None:
     finally:
         watch.lab.run(HOST, "systemctl start prometheus-node-exporter")
     assert verified.returncode != 0
-    assert f"node_exporter on {HOST} gives no metrics" in verified.stdout
+    assert f"node_exporter on {HOST} is not returning metrics" in verified.stdout
 
 
 def test_an_invalid_configuration_changes_nothing(watch: Monitoring) -> None:
@@ -48,5 +48,5 @@ def test_an_operation_silences_its_service_from_any_reachable_host(watch: Monito
         output = assert_succeeded(watch.lab.play(ROOT / "playbooks/upgrade.yml", "--tags", "redis"))
     finally:
         watch.lab.start(SERVERS[0])
-    assert "nobody is told of service redis until" in output
-    assert "people are told of service redis again" in output
+    assert "silenced alerts for service redis until" in output
+    assert "expired the silence for service redis" in output

@@ -26,8 +26,8 @@ ZONE = "$zone"
 def dashboards(services: Iterable[Service]) -> list[dict[str, Any]]:
     """Return {name, title, panels} for the site overview and for each service that defines panels.
 
-    A panel is {title, description, unit, query}. The overview has the panels that services mark with `site`: first those of
-    the scraping service, then those of the hosts. A dashboard without panels is omitted.
+    A panel is {title, description, unit, query}. The overview has the panels that services mark with `site`: first
+    those of the scraping service, then those of the hosts. A dashboard without panels is omitted.
 
     :raises InvalidError: a file is invalid.
     """

@@ -95,8 +95,8 @@ def test_unattempted_or_duplicate_write_is_reported_as_unexpected(extra: int) ->
         ([*BEFORE, *steady_writes(131.0, 140.0, first=2001)], {}, "21.0 s without"),
         (ALL, {"limits": Limits(gap=3.0)}, "5.0 s without"),
         (ALL, {"limits": Limits(in_sync=4.0)}, "in sync 5 s after healing"),
-        (ALL, {"in_sync": None}, "not in sync again"),
-        ([*steady_writes(100.0, 110.0, rate=20), *AFTER], {}, "only 20 writes a second"),
+        (ALL, {"in_sync": None}, "did not return to sync"),
+        ([*steady_writes(100.0, 110.0, rate=20), *AFTER], {}, "only 20 writes per second"),
     ],
 )
 def test_each_exceeded_limit_is_one_violation(entries: list[Entry], options: dict[str, Any], violation: str) -> None:
@@ -117,7 +117,7 @@ def test_gap_before_the_fault_is_reported_as_the_baseline() -> None:
 
 
 def test_round_without_a_readable_member_is_a_violation() -> None:
-    assert "nobody could be asked" in run_judge(ALL, {}).violations[0]
+    assert "no member could be queried" in run_judge(ALL, {}).violations[0]
 
 
 def test_gap_spans_the_whole_round_without_writes() -> None:

@@ -26,7 +26,7 @@ def result(**overrides: object) -> Round:
 
 def test_every_row_has_one_cell_per_column() -> None:
     skipped = result(judgement=None, reason="no libfaketime", skipped=True)
-    for item in (result(), skipped, result(judgement=None, reason="not fit to begin")):
+    for item in (result(), skipped, result(judgement=None, reason="not in sync before the fault")):
         assert len(row(item)) == len(COLUMNS)
     assert row(result())[-9:] == ("", "4.3", "-0.1", "", "", "", "12", "8", "ok")
 
@@ -40,7 +40,7 @@ def test_lost_write_counts_once_across_members_and_is_listed_below() -> None:
 
 
 def test_aborted_round_is_a_violation_but_a_skipped_round_is_not() -> None:
-    assert result(judgement=None, reason="not fit").violations == ["not fit"]
+    assert result(judgement=None, reason="not in sync").violations == ["not in sync"]
     skipped = result(judgement=None, reason="no libfaketime", skipped=True)
     assert skipped.violations == []
     assert "SKIPPED, no libfaketime" in table([skipped])

@@ -17,10 +17,10 @@ from tests.chaos.web_client import Client
 class Handler(BaseHTTPRequestHandler):
     """Responds with the status code given in the path, and counts requests."""
 
-    asked = 0
+    received = 0
 
     def do_GET(self) -> None:
-        type(self).asked += 1
+        type(self).received += 1
         self.send_response(int(self.path[1:]))
         self.end_headers()
 
@@ -37,11 +37,11 @@ def server() -> Iterator[str]:
 
 
 def test_client_sends_one_request_per_write_and_fails_on_503(server: str) -> None:
-    before = Handler.asked
+    before = Handler.received
     Client({"url": f"{server}/200", "timeout": 5}).write(1)
     with pytest.raises(ConnectionError, match="503 Service Unavailable"):
         Client({"url": f"{server}/503", "timeout": 5}).write(2)
-    assert Handler.asked - before == 2
+    assert Handler.received - before == 2
 
 
 def test_client_times_out_on_an_unresponsive_server() -> None:

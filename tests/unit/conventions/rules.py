@@ -69,7 +69,7 @@ def contract(role: Path) -> list[str]:
     ]
     specs = (load(role / "meta/argument_specs.yml") or {}).get("argument_specs", {})
     violations += [
-        f"{role}/meta/argument_specs.yml: entry points {sorted(specs)}; the descriptor's operations are {sorted(operations)}"
+        f"{role}/meta/argument_specs.yml: entry points {sorted(specs)}; the descriptor has {sorted(operations)}"
         for _ in range(set(specs) != operations)
     ]
     if "main" in specs:
@@ -97,8 +97,9 @@ def defaults(role: Path, options: Mapping[str, Mapping[str, Any]]) -> list[str]:
         default = documented_default(role_defaults.get(key), option, role_defaults, role.parent)
         if key in role_defaults and option.get("default") != default:
             violations.append(f"{where}: {key} documents the default {option.get('default')!r}; it is {default!r}")
-        if key in role_defaults and default is None and "By default" not in str(option.get("description")):
-            violations.append(f"{where}: {key} has a computed default; end the description with 'By default ...'")
+        explained = re.search("Defaults to|By default", str(option.get("description")))
+        if key in role_defaults and default is None and not explained:
+            violations.append(f"{where}: {key} has a computed default; end the description with 'Defaults to ...'")
     descriptions = [str(option.get("description")) for option in options.values()]
     violations += [
         f"{where}: two variables have the description '{text}'"

@@ -74,7 +74,9 @@ def unknown(command: str) -> list[str]:
     """Return the tags and variables of an ansible-playbook call that neither its playbook nor the roles define."""
     playbook, options, variables = parsed(command)
     text = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8")
-    text += "".join(plays.text(verb, catalogue.load()) for verb in re.findall(r"platform\.plays', '(\w+)'", text))
+    text += "".join(
+        plays.text(operation, catalogue.load()) for operation in re.findall(r"platform\.plays', '(\w+)'", text)
+    )
     tags = {tag for found in re.findall(r"tags: \[(.+)\]", text) for tag in found.split(", ")}
     requested = options[options.index("--tags") + 1].split(",") if "--tags" in options else []
     text += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "roles").glob("*/defaults/main.yml"))

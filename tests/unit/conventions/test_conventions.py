@@ -69,14 +69,14 @@ def test_generated_service_registries_are_up_to_date(path: Path, text: str) -> N
     assert path.read_text() == text, "make specs"
 
 
-def test_services_that_install_mirror_artifacts_declare_programs() -> None:
+def test_services_that_install_mirror_artifacts_declare_binaries() -> None:
     services = services_catalogue.load([ROOT / "roles"]).services.values()
     artifact_call = "holdfast.platform.artifact:"
     artifact_users = {
         role.name for role in ROLES for path in role.rglob("tasks/*.yml") if artifact_call in path.read_text()
     }
     # Control plane members are also nodes, and the node role installs their etcd.
-    assert {service.name for service in services if service.programs} == artifact_users | {"kubernetes"}
+    assert {service.name for service in services if service.binaries} == artifact_users | {"kubernetes"}
 
 
 def test_each_role_runs_in_a_lab() -> None:
@@ -271,7 +271,7 @@ def role(directory: Path, changes: dict[str, str | None], basename: str = "demo"
         ({}, None),
         ({"meta/service.yml": None}, "service.yml: missing"),
         ({"tasks/verify.yml": None}, "verify.yml: missing"),
-        ({"tasks/extra.yml": "[]"}, "extra.yml: not a operation"),
+        ({"tasks/extra.yml": "[]"}, "extra.yml: not in the descriptor's operations"),
         ({"tasks/steps/extra.yml": "[]"}, None),
         ({"meta/argument_specs.yml": "argument_specs: {main: {options: {}}}"}, "entry points ['main']"),
         ({"defaults/main.yml": "demo_port: 80\ndemo_host: x"}, "demo_host of defaults/main.yml is missing"),
@@ -280,13 +280,13 @@ def role(directory: Path, changes: dict[str, str | None], basename: str = "demo"
             {"meta/argument_specs.yml": "argument_specs: {main: {options: {a: &x {description: x}, b: *x}}}"},
             "two variables have the description 'x'",
         ),
-        ({"defaults/main.yml": "demo_port: 81"}, "says default 80"),
+        ({"defaults/main.yml": "demo_port: 81"}, "documents the default 80"),
         ({"defaults/main.yml": "demo_port: '{{ port | default(81) }}'"}, "it is 81"),
         ({"defaults/main.yml": "demo_port: 'a:{{ port }}'"}, "it is 'a:<port>'"),
         ({"vars/main.yml": "unit: demo.service"}, "internals are __demo_x"),
         ({"README.md": None}, "README.md: missing"),
         ({"README.md": "## Purpose\n"}, "no section '## Example'"),
-        ({"meta/main.yml": "dependencies: [other]"}, "no role calls another one"),
+        ({"meta/main.yml": "dependencies: [other]"}, "roles must not call each other"),
     ],
 )
 def test_contract_rule_reports_inconsistent_role_files(
@@ -320,9 +320,9 @@ def test_variable_rule_reports_unused_undefined_and_foreign_variables(
 @pytest.mark.parametrize(
     ("file", "text", "violation"),
     [
-        ("templates/x.j2", "{{ demo_names | join(' ') }}", "demo_names is read as it is; write | holdfast"),
+        ("templates/x.j2", "{{ demo_names | join(' ') }}", "demo_names is used without conversion; write | holdfast"),
         ("templates/x.j2", "{{ demo_names | holdfast.platform.listed | join(' ') }}{{ [demo_names] | flatten }}", None),
-        ("templates/x.j2", "{% if demo_on %}x{% endif %}", "demo_on is read as it is; write | bool"),
+        ("templates/x.j2", "{% if demo_on %}x{% endif %}", "demo_on is used without conversion; write | bool"),
         ("templates/x.j2", "{% if demo_on | bool %}x{% endif %}", None),
         ("vars/main.yml", '__demo_on: "{{ demo_on }}"', "demo_on"),
         ("tasks/main.yml", '- a.b.c: {on: "{{ demo_on }}", names: "{{ demo_names }}"}', None),

@@ -45,7 +45,7 @@ def test_debian_mirrors_are_read_from_the_local_apt_sources(sources: str, mirror
     "sources", ["", "deb http://a.example.org/ubuntu noble main", "# deb http://old.example.org/debian x main"]
 )
 def test_apt_sources_without_a_debian_mirror_are_an_error(sources: str) -> None:
-    with pytest.raises(LabError, match="names no Debian mirror"):
+    with pytest.raises(LabError, match="has no Debian mirror"):
         packages.mirrors(sources)
 
 

@@ -41,10 +41,10 @@ def test_override_of_a_role_managed_setting_is_rejected_by_name(
 ) -> None:
     template, services = SERVICES[role]
     stores = {"postgresql_backup_stores": [{"name": "store"}]}
-    output = evaluate_in_role(tmp_path, role, site(*services), {"it": template}, **{variable: overrides}, **stores)[
-        "it"
+    output = evaluate_in_role(tmp_path, role, site(*services), {"file": template}, **{variable: overrides}, **stores)[
+        "file"
     ]
-    assert f"{variable}.{next(iter(overrides))}: the role sets this itself" in output
+    assert f"{variable}.{next(iter(overrides))}: reserved by the role" in output
 
 
 def test_site_postgresql_parameters_override_the_role_defaults(tmp_path: Path) -> None:
@@ -115,7 +115,7 @@ def test_special_characters_in_the_etcd_root_password_are_quoted(tmp_path: Path)
     [
         ("fish #5", "\ndefault_pass = 'fish #5'\n"),
         ("it's 5", "\ndefault_pass = it's 5\n"),
-        ("it's #5", "rabbitmq/admin: has both ' and #"),
+        ("it's #5", "rabbitmq/admin: contains both ' and #"),
     ],
 )
 def test_initial_rabbitmq_password_is_quoted_or_rejected(tmp_path: Path, password: str, output: str) -> None:

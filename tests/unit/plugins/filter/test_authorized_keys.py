@@ -79,12 +79,12 @@ def test_keys_from_a_yaml_block_scalar_are_accepted() -> None:
 def test_invalid_public_key_is_rejected(key: Any) -> None:
     with pytest.raises(AnsibleFilterError) as caught:
         authorized_keys({"ada": {"keys": [KEY, key]}}, "/k")
-    assert f"authorized_keys: ada.keys[1] is no SSH public key: {str(key)[:40]!r}" in str(caught.value)
+    assert f"authorized_keys: ada.keys[1] is not an SSH public key: {str(key)[:40]!r}" in str(caught.value)
 
 
 @pytest.mark.parametrize("user", [{}, {"keys": []}, {"keys": None}, None])
 def test_user_without_keys_is_rejected(user: Any) -> None:
-    with pytest.raises(AnsibleFilterError, match="ada has no `keys`: give a list of SSH public keys"):
+    with pytest.raises(AnsibleFilterError, match="ada has no `keys`: specify a list of SSH public keys"):
         authorized_keys({"ada": user}, "/k")
 
 
@@ -93,7 +93,9 @@ def test_user_without_keys_is_rejected(user: Any) -> None:
     ["Ada", "a da", "../ada", "ada/x", "", "1ada", "-ada", "ada\n", "\N{LATIN SMALL LETTER A WITH DIAERESIS}", 7],
 )
 def test_invalid_user_name_is_rejected(name: Any) -> None:
-    with pytest.raises(AnsibleFilterError, match=r"is no user name: lower-case letters, digits, _, \. and -") as caught:
+    with pytest.raises(
+        AnsibleFilterError, match=r"is not a valid user name: use lowercase letters, digits, _, \. and -"
+    ) as caught:
         authorized_keys({name: {"keys": [KEY]}}, "/k")
     assert repr(name) in str(caught.value)
 

@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The founder filter: which host bootstraps a Kubernetes cluster."""
+"""The bootstrap_host filter: which host bootstraps a Kubernetes cluster."""
 
 from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.filter.founder import FilterModule
+from ansible_collections.holdfast.platform.plugins.filter.bootstrap_host import FilterModule
 
 
 @pytest.mark.parametrize(
@@ -23,4 +23,4 @@ from ansible_collections.holdfast.platform.plugins.filter.founder import FilterM
     ],
 )
 def test_bootstrap_host_is_chosen_from_the_host_states(states: dict[str, str], host: str) -> None:
-    assert FilterModule().filters()["founder"](states) == host
+    assert FilterModule().filters()["bootstrap_host"](states) == host

@@ -21,11 +21,11 @@ def test_settings_that_do_not_conflict_with_the_role_are_returned(settings: dict
 def test_overriding_reserved_settings_is_rejected() -> None:
     with pytest.raises(AnsibleFilterError) as error:
         unreserved({"Port": 6379, "maxclients": 1, "masterauth": "mine"}, "x_settings", RESERVED)
-    assert str(error.value).startswith("x_settings.Port, x_settings.masterauth: the role sets this itself")
+    assert str(error.value).startswith("x_settings.Port, x_settings.masterauth: reserved by the role")
 
 
 def test_nested_spelling_of_a_reserved_dotted_name_is_rejected():
     reserved = {"path.data": "/var/lib/search", "xpack.security.enabled": True}
     nested = {"path": {"data": "/srv", "repo": "/mnt"}, "xpack": {"security": {"enabled": False}}}
-    with pytest.raises(AnsibleFilterError, match=r"^x\.path\.data, x\.xpack\.security\.enabled: the role sets"):
+    with pytest.raises(AnsibleFilterError, match=r"^x\.path\.data, x\.xpack\.security\.enabled: reserved by the role"):
         unreserved(nested, "x", reserved)

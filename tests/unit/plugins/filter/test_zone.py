@@ -26,7 +26,7 @@ def test_address_maps_to_the_zone_that_contains_it(address: str, name: str) -> N
 @pytest.mark.parametrize(
     ("address", "message"),
     [
-        ("10.0.3.1", "10.0.3.1 is in none of the zones a, b, v6"),
+        ("10.0.3.1", "10.0.3.1 is not in any of the zones a, b, v6"),
         ("db1", "'db1' is not an address"),
         (None, "None is not an address"),
         ("10.0.1.0/24", "'10.0.1.0/24' is not an address"),

@@ -69,7 +69,9 @@ def test_missing_python_package_fails_the_run(list_inventory: ListInventory, tmp
     (tmp_path / f"{package}.py").write_text(f"raise ImportError('No module named {package}')", encoding="utf-8")
     run = list_inventory(PYTHONPATH=str(tmp_path), ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED="false")
     assert run.returncode == 1, run.stderr
-    assert f"No module named {package}: this controller lacks a Python package; pip install -r {ROOT}" in run.stderr
+    assert (
+        f"No module named {package}: a Python package is missing on the controller; pip install -r {ROOT}" in run.stderr
+    )
 
 
 def test_inventory_lists_the_groups_and_host_variables_of_the_site(
@@ -144,9 +146,7 @@ def test_missing_service_dependency_produces_a_warning(list_inventory: ListInven
     (tmp_path / "site" / "site.yml").write_text(SITE.replace("[etcd]", "[redis]"), encoding="utf-8")
     run = list_inventory()
     assert run.returncode == 0, run.stderr
-    assert "redis: can't do without etcd, which no host has; no run could restart a member" in " ".join(
-        run.stderr.split()
-    )
+    assert "redis: requires etcd, which no host runs; members cannot be restarted" in " ".join(run.stderr.split())
 
 
 @pytest.mark.parametrize(
@@ -162,7 +162,7 @@ def test_missing_backup_store_warns_unless_backups_are_disabled(
     (tmp_path / "site" / "site.yml").write_text(yaml.safe_dump(document), encoding="utf-8")
     run = list_inventory()
     assert run.returncode == 0, run.stderr
-    warning = "nothing keeps copies of etcd: give hosts the service backup_store, or say `backups: false`"
+    warning = "no backups are configured for etcd: add the service backup_store to a pool, or set `backups: false`"
     assert (run.stderr.count(warning), run.stderr.count("WARNING")) == (warning_count, warning_count)
 
 
@@ -177,7 +177,7 @@ def test_missing_backup_store_warns_unless_backups_are_disabled(
             f"{SITE}# Geb\N{LATIN SMALL LETTER A WITH DIAERESIS}ude\n".encode("cp1252"),
             f"line {SITE.count(chr(10)) + 1}: is not UTF-8",
         ),
-        ("north.yml", SITE.encode(), "north.yml: has another name; name it site.yml"),
+        ("north.yml", SITE.encode(), "north.yml: invalid name for a site file; name it site.yml"),
     ],
 )
 def test_unrecognizable_or_misnamed_site_file_fails_the_run(
@@ -242,7 +242,7 @@ def test_invalid_variables_are_rejected_without_leaking_extra_vars(
     variables.write_text("address: 10.9.9.9\netcd_client_port: hunter2\n", encoding="utf-8")
     run = list_inventory("-e", "etcd_root_password=[hunter3] etcd_remove_data=hunter3")
     assert run.returncode == 1
-    assert f'{variables}: address ("10.9.9.9"): the site file says this itself; take the variable out' in run.stderr
+    assert f'{variables}: address ("10.9.9.9"): the site file already defines this; remove the variable' in run.stderr
     assert f'{variables}: etcd_client_port ("hunter2"): not a whole number' in run.stderr
     assert "--extra-vars: etcd_remove_data: neither true nor false" in run.stderr
     assert "hunter3" not in run.stderr
@@ -256,7 +256,7 @@ def test_a_second_site_is_refused(list_inventory: ListInventory, tmp_path: Path)
     other.write_text(SITE.replace("name: north", "name: south").replace("db", "dc"), encoding="utf-8")
     run = list_inventory("-i", other)
     assert run.returncode == 1
-    assert f"{other}: this run has the site north of {tmp_path / 'site'} already" in run.stderr
+    assert f"{other}: this run already has the site north from {tmp_path / 'site'}," in run.stderr
     assert list_inventory("-i", tmp_path / "site" / "site.yml").returncode == 0  # the same site twice
 
 
@@ -305,7 +305,7 @@ def test_default_config_is_quiet_for_site_file_and_hints_for_directory(
 
     quiet = run(tmp_path / "site.yml")
     assert (quiet.returncode, quiet.stderr) == (0, "")
-    assert f"give the file, -i {tmp_path}/site.yml" in " ".join(run(tmp_path).stderr.split())
+    assert f"pass the file, -i {tmp_path}/site.yml" in " ".join(run(tmp_path).stderr.split())
 
 
 def test_documented_ansible_cfg_loads_inventories_without_warnings(tmp_path: Path) -> None:
@@ -378,7 +378,7 @@ def test_lab_network_of_a_different_size_is_rejected(list_inventory: ListInvento
     (tmp_path / "labs" / "holdfast" / "lab.json").write_text('{"network": "10.99.0.0/24"}', encoding="utf-8")
     run = list_inventory(HOLDFAST_LAB="holdfast")
     assert run.returncode == 1
-    assert "not a network of the size of the site's (10.0.0.0/16)" in run.stderr
+    assert "not a network of the same size as the site's (10.0.0.0/16)" in run.stderr
 
 
 @pytest.mark.parametrize("name", ["lab", "example"])

@@ -21,8 +21,8 @@ go: 1.26.8
 artifacts:
   demo:
     version: 4.5.6
-    build: {programs: {demo: ./programs/pause}}
-    images: {demo-image: {reference: "registry.example/demo:v{version}", programs: [demo]}}
+    build: {binaries: {demo: ./programs/pause}}
+    images: {demo-image: {reference: "registry.example/demo:v{version}", binaries: [demo]}}
 """
 
 
@@ -30,8 +30,8 @@ artifacts:
     ("use_site_lock", "expression", "expected"),
     [
         (False, "lookup('holdfast.platform.image', 'pause', 'etcd').split(':') | first", "registry.k8s.io/pause"),
-        (False, "lookup('holdfast.platform.image', 'paus')", "there is no such image; did you mean 'pause'?"),
-        (False, "lookup('holdfast.platform.artifact', 'etdc')", "there is no such artifact; did you mean 'etcd'?"),
+        (False, "lookup('holdfast.platform.image', 'paus')", "unknown image; did you mean 'pause'?"),
+        (False, "lookup('holdfast.platform.artifact', 'etdc')", "unknown artifact; did you mean 'etcd'?"),
         (
             True,
             "lookup('holdfast.platform.image', 'demo-image') ~ ' ' ~ lookup('holdfast.platform.artifact', 'demo')",

@@ -148,18 +148,18 @@ def test_lookup_results_and_errors_on_an_etcd_and_postgresql_member(tmp_path: Pa
         "rotating": [],
         "turns": ["access", "controller", "kind", "members", "name", "program"],
     }
-    assert "credentials[0].secret: has to name a secret, <owner>/<name>" in values["no secret"]
-    assert "give one mapping of roles" in values["no mapping"]
-    assert "x: has a password and the secret a/b; give one of them" in values["twice"]
+    assert "credentials[0].secret: must name a secret as <owner>/<name>" in values["no secret"]
+    assert "expected exactly one mapping of roles" in values["no mapping"]
+    assert "x: has both a password and the secret a/b; specify only one of them" in values["twice"]
     assert "one of the phases prepared, added" in values["no phase"]
-    assert "give no terms: the names are those of the whole site" in values["a term"]
-    assert "give one service, not 2 terms" in values["two terms"]
-    assert "give one service, not 0 terms" in values["no term"]
+    assert "expected no terms: this lookup returns the names of the whole site" in values["a term"]
+    assert "expected one service, got 2 terms" in values["two terms"]
+    assert "expected one service, got 0 terms" in values["no term"]
     assert "unknown service; did you mean 'etcd'?" in values["unknown"]
-    assert "give no terms: the metrics are those of the whole site" in values["a service"]
-    assert "give no terms: the rules are those of the whole site" in values["a rule"]
-    assert "give no terms: the dashboards are those of the whole site" in values["a dashboard"]
-    assert "give no terms: the services are those of the current host" in values["a package"]
+    assert "expected no terms: this lookup returns the metrics endpoints of the whole site" in values["a service"]
+    assert "expected no terms: this lookup returns the alerting rules of the whole site" in values["a rule"]
+    assert "expected no terms: this lookup returns the dashboards of the whole site" in values["a dashboard"]
+    assert "expected no terms: this lookup returns the services of the current host" in values["a package"]
     assert "guard: the descriptor of redis needs `probe`" in values["no probe"]
 
 

@@ -128,8 +128,8 @@ def test_port_hosts_flows_and_sources_lookup_results_and_errors(play: Play, inve
     assert values["nobody"] == []
     assert "unknown port; did you mean 'client'? known: client, peer" in values["no port"]
     assert "no such group or service; did you mean 'etcd'?" in values["no group"]
-    assert "give a service and the name of one of its ports, not 1 terms" in values["no term"]
-    assert "takes no terms" in values["a term"]
+    assert "expected a service and one of its port names, got 1 terms" in values["no term"]
+    assert "expected no terms" in values["a term"]
 
 
 def test_site_includes_omitted_hosts_and_excludes_other_inventories(tmp_path: Path) -> None:
@@ -157,9 +157,9 @@ def test_site_includes_omitted_hosts_and_excludes_other_inventories(tmp_path: Pa
     expected = {"site": ETCD, "etcd": ETCD, "pool": ETCD, "sources": MEMBERS}
     steps = [
         {"ansible.builtin.add_host": {"name": "made-here", "groups": "made"}},
-        {"ansible.builtin.assert": {"that": [f"asked.{name} == wanted.{name}" for name in lookups]}},
+        {"ansible.builtin.assert": {"that": [f"actual.{name} == expected.{name}" for name in lookups]}},
     ]
-    play = {"hosts": "db1", "gather_facts": False, "vars": {"asked": lookups, "wanted": expected}, "tasks": steps}
+    play = {"hosts": "db1", "gather_facts": False, "vars": {"actual": lookups, "expected": expected}, "tasks": steps}
     (tmp_path / "play.yml").write_text(json.dumps([play]), encoding="utf-8")
     others = tmp_path / "others.ini"
     others.write_text("localhost\nbastion ansible_host=bastion.example.org\n", encoding="utf-8")

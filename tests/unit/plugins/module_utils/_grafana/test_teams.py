@@ -61,9 +61,9 @@ def test_team_email_and_folder_permissions_are_corrected(serve: Serve, certifica
     )
     server = serve({**existing, "/api/teams/1": (200, b"{}")})
     assert teams.reconcile(client(server, certificate), SHOP, check=check) == [
-        "change the address of shop",
-        "let its teams into Holdfast",
-        "let its teams into Shop",
+        "update the email address of team shop",
+        "set team permissions on folder Holdfast",
+        "set team permissions on folder Shop",
     ]
     written = [(call[0], call[1], json.loads(call[3])) for call in server.asked if call[0] != "GET"]
     expected = [
@@ -77,9 +77,9 @@ def test_team_email_and_folder_permissions_are_corrected(serve: Serve, certifica
 def test_check_mode_reports_new_teams_and_folders_without_writing(serve: Serve, certificate: Path) -> None:
     server = serve(responses(teams={"teams": []}, folders=[]))
     assert teams.reconcile(client(server, certificate), {"shop": {"folders": {"Shop": "view"}}}, check=True) == [
-        "make the team shop",
-        "make the folder Shop",
-        "let its teams into Shop",
+        "create team shop",
+        "create folder Shop",
+        "set team permissions on folder Shop",
     ]
     assert {call[0] for call in server.asked} == {"GET"}
 
@@ -95,7 +95,7 @@ def test_team_request_body_matches_the_grafana_sdk_model(serve: Serve, certifica
     ("team", "message"),
     [
         ({"folders": {"Shop": "write"}}, r"teams\.shop\.folders\.Shop: 'write' is neither view nor edit"),
-        ({"folders": ["Shop"]}, r"teams\.shop: .* write \{email"),
+        ({"folders": ["Shop"]}, r"teams\.shop: .* expected \{email"),
         ({"folder": {}}, r"teams\.shop: "),
         ("Shop", r"teams\.shop: "),
     ],

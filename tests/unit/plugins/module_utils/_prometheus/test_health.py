@@ -21,14 +21,18 @@ def target(job: str, health: str = "up", error: str = "", **labels: str) -> dict
     [
         ({}, [], []),
         ({"etcd": ["a", "b"]}, [target("etcd", host="a"), target("etcd", host="b")], []),
-        ({"etcd": ["a", "b"]}, [target("etcd", host="a")], ["etcd on b is not asked for metrics"]),
+        ({"etcd": ["a", "b"]}, [target("etcd", host="a")], ["etcd on b is not a scrape target"]),
         (
             {"etcd": ["a"]},
             [target("etcd", "down", "connection refused", host="a")],
-            ["etcd on a gives no metrics: connection refused"],
+            ["etcd on a is not returning metrics: connection refused"],
         ),
-        ({"etcd": ["a"]}, [target("etcd", "unknown", host="a")], ["etcd on a gives no metrics: it was not asked yet"]),
-        ({}, [target("own", "down", "EOF")], ["own on 10.0.0.1:1 gives no metrics: EOF"]),
+        (
+            {"etcd": ["a"]},
+            [target("etcd", "unknown", host="a")],
+            ["etcd on a is not returning metrics: not scraped yet"],
+        ),
+        ({}, [target("own", "down", "EOF")], ["own on 10.0.0.1:1 is not returning metrics: EOF"]),
     ],
 )
 def test_missing_or_failing_scrape_targets_are_reported(
@@ -39,10 +43,10 @@ def test_missing_or_failing_scrape_targets_are_reported(
 
 def test_rule_evaluation_errors_are_reported() -> None:
     rules = [{"name": "A", "health": "ok"}, {"name": "B", "health": "err", "lastError": "many-to-many"}]
-    assert prometheus.rules([{"rules": rules}]) == ["the rule B can't be evaluated: many-to-many"]
+    assert prometheus.rules([{"rules": rules}]) == ["rule B failed to evaluate: many-to-many"]
 
 
 def test_missing_watchdog_alert_is_reported() -> None:
     assert prometheus.check_watchdog("https://a", [{"labels": {"alertname": "Watchdog"}}]) == []
     [problem] = prometheus.check_watchdog("https://a", [{"labels": {"alertname": "HostDown"}}])
-    assert problem.startswith("https://a does not have the alert Watchdog")
+    assert problem.startswith("https://a does not have the always-firing Watchdog alert")

@@ -27,7 +27,7 @@ def test_duration_sets_the_end_of_a_silence(text: str, span: dict[str, int]) -> 
 
 @pytest.mark.parametrize("text", ["", "2", "h", "0h", "2 h", "2hours", "-1h"])
 def test_invalid_duration_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match="write a number and one of m, h, d"):
+    with pytest.raises(ValueError, match="use a number followed by m, h or d"):
         silences.expiry_time(text, NOW)
 
 

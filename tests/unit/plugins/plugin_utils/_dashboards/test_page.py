@@ -67,7 +67,7 @@ def test_browser_draws_every_panel_and_escapes_markup(tmp_path: Path) -> None:
 
 
 def test_page_fails_when_no_prometheus_responds() -> None:
-    with pytest.raises(Exception, match="no Prometheus gave figures: timed out; no reason given"):
+    with pytest.raises(Exception, match="no Prometheus server returned metrics: timed out; no reason given"):
         dashboard_page([{"msg": "timed out"}, {}], [], HOSTS, "north")
 
 

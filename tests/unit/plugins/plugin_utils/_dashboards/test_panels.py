@@ -57,7 +57,7 @@ def test_site_dashboard_collects_panels_marked_for_the_site(tmp_path: Path) -> N
             "panels[0].unit (\"second\"): not one of the possible values; did you mean 'seconds'",
         ),
         (PANEL | {"expr": "up"}, 'panels[0].expr ("up"): unknown key'),
-        ({"title": "x"}, "panels[0].query: missing; give an expression of Prometheus"),
+        ({"title": "x"}, "panels[0].query: missing; specify a PromQL expression"),
     ],
 )
 def test_invalid_panel_is_reported_with_file_and_key(tmp_path: Path, panel: dict[str, Any], message: str) -> None:
@@ -73,4 +73,4 @@ def test_panels_filter_by_zone_except_backup_age() -> None:
         panel for dashboard in panels.dashboards(catalogue.load().services.values()) for panel in dashboard["panels"]
     ]
     unfiltered = {panel["title"] for panel in shown if f'zone=~"{panels.ZONE}"' not in panel["query"]}
-    assert unfiltered == {"Age of the newest copy", "Backups: Age of the newest copy"}
+    assert unfiltered == {"Age of the latest backup", "Backups: Age of the latest backup"}

@@ -195,7 +195,7 @@ def test_uses_and_guarded_packages_are_loaded(describe: Describe) -> None:
 @pytest.mark.parametrize(
     ("path", "value", "key", "reason", "fix"),
     [
-        ("uses", ["etcd"], "uses", "must be a mapping", "a mapping of services whose client this one is"),
+        ("uses", ["etcd"], "uses", "must be a mapping", "a mapping of the services that this one uses"),
         ("uses.etcd", "etcd", "uses.etcd", "must be a mapping", "{secret: etcd, prefixes: [/holdfast/x/]}"),
         ("uses.etcd.secret", None, "uses.etcd.secret", "missing", "the name of one of this service's own secrets"),
         ("uses.etcd.secret", "ectd", "uses.etcd.secret", "unknown secret", "did you mean 'etcd'?"),
@@ -203,11 +203,11 @@ def test_uses_and_guarded_packages_are_loaded(describe: Describe) -> None:
         ("uses.etcd.user", "pg", "uses.etcd.user", "unknown key", "known: forget, prefixes, secret"),
         ("uses.etcd.prefixes", "/pg/", "uses.etcd.prefixes", "must be a list", "a list of key prefixes"),
         ("uses.etcd.prefixes", [""], "uses.etcd.prefixes[0]", "not valid here", "a key prefix"),
-        ("uses.etcd.prefixes", ["/a", "/a"], "uses.etcd.prefixes", "stands here twice", "name each once"),
+        ("uses.etcd.prefixes", ["/a", "/a"], "uses.etcd.prefixes", "contains a duplicate item", "list each item once"),
         ("uses.etdc", {"secret": "etcd"}, "uses.etdc", "unknown service", "did you mean 'etcd'?"),
         ("packages", "patroni", "packages", "must be a list", "a list of regular expressions"),
         ("packages", [""], "packages[0]", "not valid here", "a regular expression"),
-        ("packages", ["a", "a"], "packages", "stands here twice", "name each once"),
+        ("packages", ["a", "a"], "packages", "contains a duplicate item", "list each item once"),
     ],
 )
 def test_invalid_uses_or_packages_are_reported_with_a_fix(
@@ -256,24 +256,24 @@ def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
     ("path", "value", "key", "reason", "fix"),
     [
         ("afer", ["base"], "afer", "unknown key", "did you mean 'after'?"),
-        ("kind", None, "kind", "missing", "give quorum, replicated or stateless"),
-        ("operations", None, "operations", "missing", "give a list of the task files"),
+        ("kind", None, "kind", "missing", "specify quorum, replicated or stateless"),
+        ("operations", None, "operations", "missing", "specify a list of the operations"),
         ("tier", None, "tier", "missing", "or `everywhere: true`"),
         ("tier", "dta", "tier", "not one of the possible values", "did you mean 'data'?"),
         ("kind", "quorate", "kind", "not one of the possible values", "did you mean 'quorum'?"),
-        ("everywhere", "yes", "everywhere", "must be true or false", "true for a service"),
+        ("everywhere", "yes", "everywhere", "must be true or false", "true to run on every host"),
         ("after", "base", "after", "must be a list", "a list of services"),
         ("after", ["bsae"], "after[0]", "unknown service", "did you mean 'base'?"),
-        ("after", ["base", "base"], "after", "stands here twice", "name each once"),
+        ("after", ["base", "base"], "after", "contains a duplicate item", "list each item once"),
         ("ports", [2379], "ports", "must be a mapping", "a mapping of port names"),
         ("ports.client", 2379, "ports.client", "must be a mapping", "{number: 2379}"),
-        ("ports.client.number", "2379", "ports.client.number", "must be a whole number", "1 to 65535"),
+        ("ports.client.number", "2379", "ports.client.number", "must be an integer", "1 to 65535"),
         ("ports.client.number", 65536, "ports.client.number", "not valid here", "1 to 65535"),
         ("ports.client.number", 0, "ports.client.number", "not valid here", "1 to 65535"),
-        ("ports.client.number", 2380, "ports.peer.number", "ports.client has it too", "its own number"),
+        ("ports.client.number", 2380, "ports.peer.number", "already used by ports.client", "its own number"),
         ("ports.client.protocol", "tpc", "ports.client.protocol", "not one of the possible values", "'tcp'"),
         ("ports.client.nmber", 1, "ports.client.nmber", "unknown key", "did you mean 'number'?"),
-        ("ports.Client", {"number": 1}, "ports.Client", "not a valid name", "lower-case letters"),
+        ("ports.Client", {"number": 1}, "ports.Client", "not a valid name", "lowercase letters"),
         ("flows", {"from": "etcd"}, "flows", "must be a list", "a list of {from, to}"),
         ("flows", [{"from": "etcd"}], "flows[0].to", "missing", "the name of one of the service's ports"),
         ("flows", [{"from": "etdc", "to": "peer"}], "flows[0].from", "unknown service, tier or network", "'etcd'"),
@@ -292,7 +292,7 @@ def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
             "'admin'",
         ),
         ("flows", [{"from": [], "to": "peer"}], "flows[0].from", "not valid here", "a service, tier/<tier>"),
-        ("flows", [{"from": 7, "to": "peer"}], "flows[0].from", "must be a text or a list", "a service, tier/<tier>"),
+        ("flows", [{"from": 7, "to": "peer"}], "flows[0].from", "must be a string or a list", "a service, tier/<tier>"),
         ("flows", [{"from": "etcd", "to": "pear"}], "flows[0].to", "unknown port", "did you mean 'peer'?"),
         ("secrets.root.length", 4, "secrets.root.length", "not valid here", "8 to 4096"),
         ("secrets.root.alphabet", "hexx", "secrets.root.alphabet", "not one of the possible values", "'hex'"),
@@ -318,19 +318,25 @@ def changed(document: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
         ("metrics.scheme", "tls", "metrics.scheme", "not one of the possible values", "http, https"),
         ("metrics.login", {"user": "x"}, "metrics.login.secret", "missing", "the user's password"),
         ("metrics.login", LOGIN | {"secret": "rot"}, "metrics.login.secret", "unknown secret", "did you mean 'root'?"),
-        ("scrapes", "yes", "scrapes", "must be true or false", "they let it in"),
+        ("scrapes", "yes", "scrapes", "must be true or false", "open their metrics ports to it"),
         ("probes", "x", "probes", "unknown port", "known: client, peer"),
         ("probe.port", "x", "probe.port", "unknown port", "known: client, peer"),
         ("probe.path", "health", "probe.path", "not valid here", "a path that starts with /"),
-        ("backup.every", None, "backup.every", "missing", "the time between two copies"),
+        ("backup.every", None, "backup.every", "missing", "the backup interval"),
         ("backup.method", "tape", "backup.method", "not one of the possible values", "pgbackrest, restic, snapshot"),
         ("backup.rpo", "soon", "backup.rpo", "not valid here", "such as 5m"),
         ("backup.every", "hourly", "backup.every", "not valid here", "such as 1h"),
         ("connects", {"bsae": "ssh"}, "connects.bsae", "unknown service", "did you mean 'base'?"),
         ("connects", {"base": ["ssh", "shh"]}, "connects.base", "unknown port", "did you mean 'ssh'?"),
-        ("connects", {"base": "console"}, "connects.base", "the port is closed to others", "have a flow from etcd"),
+        (
+            "connects",
+            {"base": "console"},
+            "connects.base",
+            "the port is closed to other services",
+            "add a flow from etcd",
+        ),
         ("follows", ["bsae"], "follows[0]", "unknown service", "did you mean 'base'?"),
-        ("hosts", {"upgrad": "all"}, "hosts.upgrad", "not a valid name", "a operation"),
+        ("hosts", {"upgrad": "all"}, "hosts.upgrad", "not a valid name", "an operation"),
         ("operations", ["main", "verfy"], "operations[1]", "not one of the possible values", "did you mean 'verify'?"),
     ],
 )
@@ -346,8 +352,8 @@ def test_invalid_descriptor_field_is_reported_with_a_fix(
 @pytest.mark.parametrize(
     ("text", "key", "reason"),
     [
-        ("kind: [", "line 2", "no valid YAML"),
-        ("kind: a\nkind: b\n", "line 2", "the key 'kind' stands here twice"),
+        ("kind: [", "line 2", "not valid YAML"),
+        ("kind: a\nkind: b\n", "line 2", "duplicate key 'kind'"),
         ("- kind\n", "", "must be a mapping"),
         ("", "", "must be a mapping"),
     ],
@@ -363,10 +369,13 @@ def test_descriptor_that_is_not_a_valid_yaml_mapping_is_rejected(
 @pytest.mark.parametrize(
     ("after", "cycles"),
     [
-        ({"a": ["a"]}, ["a ring: a after a"]),
-        ({"a": ["b"], "b": ["a"], "c": ["a"]}, ["a ring: a after b after a"]),
-        ({"a": ["b"], "b": ["c"], "c": ["a"]}, ["a ring: a after b after c after a"]),
-        ({"a": ["b"], "b": ["a"], "c": ["d"], "d": ["c"]}, ["a ring: a after b after a", "a ring: c after d after c"]),
+        ({"a": ["a"]}, ["dependency cycle: a after a"]),
+        ({"a": ["b"], "b": ["a"], "c": ["a"]}, ["dependency cycle: a after b after a"]),
+        ({"a": ["b"], "b": ["c"], "c": ["a"]}, ["dependency cycle: a after b after c after a"]),
+        (
+            {"a": ["b"], "b": ["a"], "c": ["d"], "d": ["c"]},
+            ["dependency cycle: a after b after a", "dependency cycle: c after d after c"],
+        ),
     ],
 )
 def test_dependency_cycles_are_reported(describe: Describe, after: dict[str, list[str]], cycles: list[str]) -> None:
@@ -381,7 +390,7 @@ def test_problems_of_all_descriptors_are_reported_together(describe: Describe) -
 
 def test_service_name_must_be_a_valid_ansible_group_name(describe: Describe) -> None:
     [(_, reason, fix)] = problems(describe({"web-shop": BASE}))
-    assert reason == "Ansible can't call a group of hosts like this"
+    assert reason == "not a valid Ansible group name"
     assert fix.startswith("rename the role")
 
 
@@ -425,8 +434,8 @@ def test_dependents_are_deployed_after_a_service_marked_last(describe):
 @pytest.mark.parametrize("name", sorted(services_catalogue.RESERVED))
 def test_reserved_service_name_is_rejected(describe: Describe, name: str) -> None:
     [(_, reason, fix)] = problems(describe({name: BASE}))
-    assert reason == "a service can't have this name"
-    assert "taken: admin, all, backups, clients, pods, site, ungrouped" in fix
+    assert reason == "this name is reserved"
+    assert "reserved names: admin, all, backups, clients, pods, site, ungrouped" in fix
 
 
 def test_part_of_a_role_is_loaded_as_a_separate_service(describe: Describe) -> None:
@@ -442,7 +451,7 @@ def test_service_defined_in_two_roots_is_rejected(tmp_path: Path) -> None:
         file = tmp_path / root / "etcd" / "meta" / "service.yml"
         file.parent.mkdir(parents=True)
         file.write_text(yaml.safe_dump(BASE), encoding="utf-8")
-    with pytest.raises(CatalogueError, match=r"described in .*/one/etcd/meta/service\.yml too; keep one"):
+    with pytest.raises(CatalogueError, match=r"also defined in .*/one/etcd/meta/service\.yml; keep only one"):
         services_catalogue.load([tmp_path / "one", tmp_path / "two"])
 
 
@@ -514,10 +523,10 @@ def test_fixed_ports_cannot_be_overridden() -> None:
         str(problem) for problem in services_catalogue.load().validate_port_overrides(overrides, "site.yml", "ports")
     ]
     assert messages == [
-        "site.yml: ports.kubernetes.etcd_client (12379): kubernetes listens on 2379 and nowhere else; take it out; "
-        "where another service needs this port, move that one",
-        "site.yml: ports.keepalived.vrrp (113): keepalived listens on 112 and nowhere else; take it out; "
-        "where another service needs this port, move that one",
+        "site.yml: ports.kubernetes.etcd_client (12379): kubernetes can only listen on port 2379; remove the override; "
+        "if another service needs this port, move that service's port",
+        "site.yml: ports.keepalived.vrrp (113): keepalived can only listen on port 112; remove the override; "
+        "if another service needs this port, move that service's port",
     ]
 
 

@@ -15,8 +15,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics as services_metrics
 
 HOSTS = [{"name": "db1", "address": "10.0.1.11", "zone": "a", "fqdn": "db1.example.org"}]
-PORTS = {"web": {"number": 80}, "figures": {"number": 81}}
-LOGIN = {"user": "reader", "secret": "figures"}
+PORTS = {"web": {"number": 80}, "stats": {"number": 81}}
+LOGIN = {"user": "reader", "secret": "stats"}
 DEFAULT_JOB = {
     "job": "shop", "service": "shop", "port": 81, "path": "/metrics", "params": {}, "scheme": "https",
     "server_name": "", "user": "", "secret": "", "ca": "", "hosts": HOSTS,
@@ -27,24 +27,24 @@ DEFAULT_JOB = {
     ("metrics", "overrides", "jobs"),
     [
         (None, {}, []),
-        ({"port": "figures"}, {}, [DEFAULT_JOB]),
-        ({"port": "figures"}, {"shop": {"figures": 8081}}, [DEFAULT_JOB | {"port": 8081}]),
+        ({"port": "stats"}, {}, [DEFAULT_JOB]),
+        ({"port": "stats"}, {"shop": {"stats": 8081}}, [DEFAULT_JOB | {"port": 8081}]),
         (
-            {"port": "figures", "path": "/m", "scheme": "http", "server_name": "x.example.org", "login": LOGIN},
+            {"port": "stats", "path": "/m", "scheme": "http", "server_name": "x.example.org", "login": LOGIN},
             {},
             [
                 DEFAULT_JOB
                 | {"path": "/m", "scheme": "http", "server_name": "x.example.org"}
-                | {"user": "reader", "secret": "shop/figures"}
+                | {"user": "reader", "secret": "shop/stats"}
             ],
         ),
         (
-            {"port": "figures", "path": "/m?of=a&of=b", "login": {"secret": "figures"}},
+            {"port": "stats", "path": "/m?of=a&of=b", "login": {"secret": "stats"}},
             {},
-            [DEFAULT_JOB | {"path": "/m", "params": {"of": ["a", "b"]}, "secret": "shop/figures"}],
+            [DEFAULT_JOB | {"path": "/m", "params": {"of": ["a", "b"]}, "secret": "shop/stats"}],
         ),
         (
-            {"till": {"port": "web"}, "cellar": {"port": "figures"}},
+            {"till": {"port": "web"}, "cellar": {"port": "stats"}},
             {},
             [DEFAULT_JOB | {"job": "shop/cellar"}, DEFAULT_JOB | {"job": "shop/till", "port": 80}],
         ),
@@ -57,7 +57,7 @@ def test_scrape_jobs_are_built_for_metrics_endpoints_with_hosts(
         "tier": "data",
         "kind": "stateless",
         "ports": PORTS,
-        "secrets": {"figures": {}},
+        "secrets": {"stats": {}},
         "operations": ["main"],
     }
     file = tmp_path / "shop/meta/service.yml"

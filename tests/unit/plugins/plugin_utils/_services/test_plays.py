@@ -20,7 +20,7 @@ CATALOGUE = catalogue.load()
 
 
 @pytest.mark.parametrize(
-    ("verb", "tags", "hosts"),
+    ("operation", "tags", "hosts"),
     [
         ("main", ["redis", "base"], ["{{ 'base' if 'base' in groups else 'all' }}", "redis"]),
         ("upgrade", ["kubernetes"], ["kubernetes:kubernetes_worker", "kubernetes_content"]),
@@ -28,8 +28,10 @@ CATALOGUE = catalogue.load()
         ("drill", ["postgresql"], ["{{ drill_group | default('pool_spare') }}"]),
     ],
 )
-def test_service_tags_select_only_the_plays_of_those_services(verb: str, tags: list[str], hosts: list[str]) -> None:
-    assert [play["hosts"] for play in yaml.safe_load(services_plays.text(verb, CATALOGUE, tags))] == hosts
+def test_service_tags_select_only_the_plays_of_those_services(
+    operation: str, tags: list[str], hosts: list[str]
+) -> None:
+    assert [play["hosts"] for play in yaml.safe_load(services_plays.text(operation, CATALOGUE, tags))] == hosts
 
 
 @pytest.mark.parametrize("tags", [(), ["all"], ["never"], ["redis", "mine"]])
@@ -38,20 +40,20 @@ def test_all_plays_are_kept_unless_every_tag_is_a_service(tags: list[str]) -> No
 
 
 @pytest.mark.parametrize(
-    ("verb", "tag", "fix"),
+    ("operation", "tag", "fix"),
     [
         ("restore", "postgres", "did you mean 'postgresql'?"),
         ("drill", "redis", "known: kubernetes, postgresql"),
         ("upgrade", "", "known: consul, consul_agent, "),
     ],
 )
-def test_tag_that_names_no_service_with_the_operation_is_rejected(verb: str, tag: str, fix: str) -> None:
-    with pytest.raises(CatalogueError, match=f"--tags.*no service that has the verb {verb}; {re.escape(fix)}"):
-        services_plays.text(verb, CATALOGUE, [tag])
+def test_tag_that_names_no_service_with_the_operation_is_rejected(operation: str, tag: str, fix: str) -> None:
+    with pytest.raises(CatalogueError, match=f"--tags.*no service of this name supports {operation}; {re.escape(fix)}"):
+        services_plays.text(operation, CATALOGUE, [tag])
 
 
 def test_restore_requires_an_explicit_service():
-    with pytest.raises(CatalogueError, match=r"never.*would restore every service; name the service: consul, "):
+    with pytest.raises(CatalogueError, match=r"never.*would restore every service; specify the service: consul, "):
         services_plays.text("restore", CATALOGUE, ["never"])
     plays = yaml.safe_load(services_plays.text("restore", CATALOGUE, ["never", "redis"]))
     assert [play["hosts"] for play in plays] == ["redis"]
@@ -78,22 +80,24 @@ def test_rotation_includes_all_services_regardless_of_tags() -> None:
 
 
 @pytest.mark.parametrize(
-    ("verb", "value", "tags"),
+    ("operation", "value", "tags"),
     [
         ("restore", "redis", [["redis"]]),
         ("backup", " redis, etcd", [["etcd"], ["redis"]]),
         ("upgrade", ["kubernetes"], [["kubernetes"], ["kubernetes"]]),
     ],
 )
-def test_site_service_selects_plays_without_requiring_a_tag(verb, value, tags):
-    text = services_plays.text(verb, CATALOGUE, ["all"], chosen=services_plays.selected(value, CATALOGUE, verb))
+def test_site_service_selects_plays_without_requiring_a_tag(operation, value, tags):
+    text = services_plays.text(
+        operation, CATALOGUE, ["all"], chosen=services_plays.selected(value, CATALOGUE, operation)
+    )
     assert [play["tags"] for play in yaml.safe_load(text)] == tags
 
 
-@pytest.mark.parametrize(("verb", "value"), [("restore", "all"), ("restore", "nginx"), ("main", "postgres")])
-def test_site_service_rejects_unsupported_services_and_restore_of_all(verb, value):
+@pytest.mark.parametrize(("operation", "value"), [("restore", "all"), ("restore", "nginx"), ("main", "postgres")])
+def test_site_service_rejects_unsupported_services_and_restore_of_all(operation, value):
     with pytest.raises(CatalogueError, match="site_service"):
-        services_plays.selected(value, CATALOGUE, verb)
+        services_plays.selected(value, CATALOGUE, operation)
 
 
 @pytest.mark.parametrize("value", [None, "", " , "])

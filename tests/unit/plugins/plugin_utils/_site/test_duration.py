@@ -32,5 +32,5 @@ def test_duration_is_formatted_in_the_largest_exact_unit_up_to_days() -> None:
 
 @pytest.mark.parametrize("text", ["", "90", "d", "0d", "-1d", "1.5h", "90 d", "90D", "1d2h", "9" * 20 + "d"])
 def test_invalid_duration_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match="span of time"):
+    with pytest.raises(ValueError, match=r"(not|too long) a duration"):
         parse_duration(text)

@@ -54,8 +54,8 @@ knock: {tier: ops, kind: stateless, ports: {web: {number: 9115}}, probes: web, o
 queue:
   tier: data
   kind: quorum
-  ports: {client: {number: 5671}, figures: {number: 15692, closed: true}, names: {number: 4369}}
-  metrics: {port: figures}
+  ports: {client: {number: 5671}, metrics: {number: 15692, closed: true}, names: {number: 4369}}
+  metrics: {port: metrics}
   login: {port: client}
   operations: [main]
 store:
@@ -129,7 +129,7 @@ def catalogue(tmp_path_factory: pytest.TempPathFactory) -> Catalogue:
         ("alerts", "web", ("10.0.9.5", "10.0.9.6", "192.0.2.0/24")),
         ("alerts", "gossip", ("10.0.9.5",)),
         ("time", "ntp", ("10.0.1.11", "10.0.1.12", "10.0.2.11", *OPS, "10.0.10.11")),
-        ("queue", "figures", ("10.0.9.6",)),
+        ("queue", "metrics", ("10.0.9.6",)),
         ("queue", "client", ("10.0.9.7",)),
         ("queue", "names", ()),
         ("store", "sftp", ("10.0.1.11", "10.0.1.12", "10.0.9.5")),

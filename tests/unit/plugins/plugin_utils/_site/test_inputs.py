@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Coercion and validation of user variables. tests/unit/conventions runs the specs of all roles through the same code."""
+"""Coercion and validation of user variables. tests/unit/conventions runs every role spec through the same code."""
 
 from __future__ import annotations
 
@@ -91,17 +91,17 @@ def test_value_is_coerced_to_the_option_type(yaml_text: str, option: dict[str, A
         (
             "etcd_cluster_name",
             False,
-            "etcd_cluster_name (false): YAML reads no and off as false; put the word into quotes",
+            "etcd_cluster_name (false): YAML reads no and off as false; quote the value",
         ),
-        ("etcd_cluster_name", ["a"], "must be a text"),
+        ("etcd_cluster_name", ["a"], "must be a string"),
         ("base_ssh_root", True, "YAML reads yes and on as true"),
         ("redis_topology", "clustr", "not one of the possible values; did you mean 'cluster'?"),
-        ("base_firewall_flows", "tcp/80", "must be a list; write each item on a line of its own"),
+        ("base_firewall_flows", "tcp/80", "must be a list; write each item on its own line"),
         ("base_time_servers", {"a": 1}, "must be a list"),
-        ("base_users", ["ann"], "must be a mapping; write names and values"),
+        ("base_users", ["ann"], "must be a mapping; write `key: value` pairs"),
         ("etcd_members", ["db1"], "etcd_members[0]: must be a mapping"),  # free-form settings may contain a password
         ("kong_plugins", "hunter2", "kong_plugins: must be a mapping"),
-        ("redis_replica_password", ["hunter2"], "redis_replica_password: must be a text"),  # the value is not shown
+        ("redis_replica_password", ["hunter2"], "redis_replica_password: must be a string"),  # the value is not shown
     ],
 )
 def test_invalid_value_is_reported_without_leaking_secrets(variable: str, value: Any, message: str) -> None:
@@ -128,12 +128,16 @@ def test_invalid_value_is_reported_without_leaking_secrets(variable: str, value:
         ("base_users", "'{{ them }}'", "{{ them }}"),
         ("redis_users", "{secret: a/b, keys: 'shop:*'}", {"secret": "a/b", "keys": ["shop:*"]}),
         ("redis_users", "{commands: +@read -info}", {"commands": ["+@read", "-info"]}),
-        ("redis_users", "{keys: 'a:*,b:*'}", 'redis_users.x.keys ("a:*,b:*"): a text with a comma; a list is needed'),
-        ("redis_users", "{keys: {a: b}}", 'redis_users.x.keys ({"a": "b"}): neither a list nor a text'),
+        (
+            "redis_users",
+            "{keys: 'a:*,b:*'}",
+            'redis_users.x.keys ("a:*,b:*"): must be a list, not a string with a comma',
+        ),
+        ("redis_users", "{keys: {a: b}}", 'redis_users.x.keys ({"a": "b"}): neither a list nor a string'),
         ("base_repositories", "{uris: a b, suites: [c]}", {"uris": ["a", "b"], "suites": ["c"]}),
         ("postgresql_roles", "{login: 'no', member_of: 'a, b'}", {"login": False, "member_of": ["a", "b"]}),
         ("postgresql_roles", "{login: perhaps}", 'postgresql_roles.x.login ("perhaps"): neither true nor false'),
-        ("postgresql_roles", "{password: [hunter2]}", "postgresql_roles.x.password: must be a text"),
+        ("postgresql_roles", "{password: [hunter2]}", "postgresql_roles.x.password: must be a string"),
     ],
 )
 def test_entries_of_a_mapping_are_coerced_or_reported(variable: str, entry: str, result: Any) -> None:
@@ -182,12 +186,12 @@ def test_datetime_is_coerced_to_a_string() -> None:
         pytest.param("base_audit: no", "utf-16", "line 1: is not UTF-8; save the file as UTF-8", id="UTF-16"),
         pytest.param("a: 1\n# Gebäude", "cp1252", "line 2: is not UTF-8", id="cp1252"),
         pytest.param(
-            "base_users:\n\tann: {}\n", "utf-8", "line 2: no valid YAML: begins with a tab", id="tab indentation"
+            "base_users:\n\tann: {}\n", "utf-8", "line 2: not valid YAML: starts with a tab", id="tab indentation"
         ),
         pytest.param(
             "a:\N{NO-BREAK SPACE}1\nb: 2\n",
             "utf-8",
-            "line 2: no valid YAML: here or in the line before stands a non-breaking space",
+            "line 2: not valid YAML: this line or the previous one contains a non-breaking space",
             id="non-breaking space",
         ),
         pytest.param("base_audit: !vault |\n  x\n", "utf-8", [], id="vaulted value"),

@@ -163,12 +163,12 @@ def test_site_domain_and_site_admin_are_optional(load_inventory: LoadInventory, 
         (
             "all: {hosts: {db1: {ansible_host: db1.x, zone: a}}}",
             "all",
-            'hosts.db1.address ("db1.x"): a host needs an address',
+            'hosts.db1.address ("db1.x"): a host needs an IP address',
         ),
         (
             "all: {hosts: {db1: {address: 10.0.0.1, zone: no}}}",
             "site",
-            "hosts.db1.zone (false): YAML reads no and off as false; put the word into quotes",
+            "hosts.db1.zone (false): YAML reads no and off as false; quote the value",
         ),
         ("all: {hosts: {db1: {}}, children: {etcd: {}}}", "etdc", "no such group or service; did you mean 'etcd'?"),
     ],
@@ -185,7 +185,7 @@ def test_missing_or_invalid_zone_address_or_group_is_reported(
     ("admin", "reported"),
     [
         ("nobody", "neither an address nor a network; write 10.0.0.5 or 10.0.0.0/24"),
-        ("10.0.0.1/24", "an address within a network, not the network; write 10.0.0.0/24"),
+        ("10.0.0.1/24", "a host address, not a network address; write 10.0.0.0/24"),
         ("300.1.1.1", "neither an address nor a network"),
     ],
 )
@@ -211,7 +211,7 @@ def test_numeric_zones_and_string_lists_and_ports_are_coerced(
 @pytest.mark.parametrize(
     ("ports", "reported"),
     [
-        ("{postgresql: 10000}", r"site_ports.postgresql \(10000\): must be a mapping; write names and values"),
+        ("{postgresql: 10000}", r"site_ports.postgresql \(10000\): must be a mapping; write `key: value` pairs"),
         ("10000", "site_ports .10000.: must be a mapping"),
         ("{etcd: {client: http}}", "site_ports.etcd.client .*: not a whole number"),
     ],

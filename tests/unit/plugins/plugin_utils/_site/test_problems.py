@@ -69,19 +69,19 @@ def test_problem_message_has_file_key_value_reason_and_fix(problem: Problem, tex
 
 
 def test_missing_file_is_reported(tmp_path: Path) -> None:
-    with pytest.raises(InvalidError, match="can't be read: No such file or directory"):
+    with pytest.raises(InvalidError, match="cannot be read: No such file or directory"):
         read(tmp_path / "site.yml")
 
 
 @pytest.mark.parametrize(
     ("text", "line", "reason"),
     [
-        ("a: 1\nb: [\n", "line 3", "no valid YAML"),
-        ("a: {b: 1, b: 2}\n", "line 1", "the key 'b' stands here twice"),
-        ("a: &x {b: 1}\nc:\n  <<: *x\n  d: 1\n  d: 2\n", "line 5", "the key 'd' stands here twice"),
-        ("a: !vault |\n  x\n", "line 1", "no valid YAML"),
-        ("a:\n\tb: 1\n", "line 2", "begins with a tab"),
-        ("a:\n  b:\N{NO-BREAK SPACE}1\n  c: 2\n", "line 3", "in the line before stands a non-breaking space"),
+        ("a: 1\nb: [\n", "line 3", "not valid YAML"),
+        ("a: {b: 1, b: 2}\n", "line 1", "duplicate key 'b'"),
+        ("a: &x {b: 1}\nc:\n  <<: *x\n  d: 1\n  d: 2\n", "line 5", "duplicate key 'd'"),
+        ("a: !vault |\n  x\n", "line 1", "not valid YAML"),
+        ("a:\n\tb: 1\n", "line 2", "starts with a tab"),
+        ("a:\n  b:\N{NO-BREAK SPACE}1\n  c: 2\n", "line 3", "the previous one contains a non-breaking space"),
     ],
 )
 def test_invalid_yaml_is_reported_with_its_line_number(tmp_path: Path, text: str, line: str, reason: str) -> None:
