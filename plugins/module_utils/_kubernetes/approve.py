@@ -111,7 +111,8 @@ def parse(encoded: str) -> tuple[list[tuple[bytes, str]], list[str]]:
     try:
         return _parse(der)
     except (IndexError, ValueError) as error:
-        raise ApprovalError(f"it is not a valid kubelet certificate request ({error or 'it is truncated'})") from None
+        reason = "it is truncated" if isinstance(error, IndexError) else str(error)
+        raise ApprovalError(f"it is not a valid kubelet certificate request ({reason})") from None
 
 
 def _parse(der: bytes) -> tuple[list[tuple[bytes, str]], list[str]]:

@@ -214,7 +214,7 @@ class Client:
                 self._local.connection = None
                 # A server that exits during the handshake raises a different SSLError than an untrusted one.
                 if isinstance(error, ssl.SSLCertVerificationError) or timed_out():
-                    raise UnreachableError(f"{self.access.server}: {error or 'no response'}") from error
+                    raise UnreachableError(f"{self.access.server}: {str(error) or 'no response'}") from error
             self._sleep(pause)
             pause = min(2 * pause, 3.0)
 

@@ -136,7 +136,7 @@ PEM_TEMPLATE = "-----BEGIN CERTIFICATE REQUEST-----\n{}\n-----END CERTIFICATE RE
         ({"pem": encoded(b"x\n" + base64.b64decode(pem()))}, "contains no certificate request"),
         ({"pem": encoded(PEM_TEMPLATE.format("MAA=").encode())}, "is not a valid kubelet certificate request"),
         ({"pem": encoded(PEM_TEMPLATE.format("MIID").encode())}, "is not a valid kubelet certificate request"),
-        ({"pem": encoded(PEM_TEMPLATE.format("MA==").encode())}, "is not a valid kubelet certificate request"),
+        ({"pem": encoded(PEM_TEMPLATE.format("MA==").encode())}, r"kubelet certificate request \(it is truncated\)"),
     ],
 )
 def test_invalid_csr_is_not_approved_and_reason_is_given(overrides: dict[str, Any], reason: str) -> None:

@@ -127,6 +127,12 @@ def test_dropped_connection_is_retried_but_untrusted_certificate_is_not(
     assert len(responses) == 2 - attempts
 
 
+def test_connection_error_without_a_message_is_reported_as_no_response(monkeypatch: pytest.MonkeyPatch) -> None:
+    client = scripted(monkeypatch, [TimeoutError()], retry_for=0)
+    with pytest.raises(kube.UnreachableError, match=r":1: no response$"):
+        client.request("GET", "/")
+
+
 FORBIDDEN = ApiError("access denied", 403, "Forbidden")
 UNREADY = ApiError("[-]informer-sync failed", 500)
 
