@@ -150,7 +150,7 @@ def main() -> None:
             rules.apply_steps(client, steps, lambda: rules.plan(rules.read(client, access, users), users))
     except Failed as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=bool(steps), steps=[step.words for step in steps])
+    module.exit_json(changed=bool(steps), steps=[step.description for step in steps])
 
 
 if __name__ == "__main__":

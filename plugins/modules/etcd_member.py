@@ -16,8 +16,8 @@ description:
   - With O(state=present), a host without data joins the live cluster as a learner, and is promoted once it has caught
     up. A stale member with the same name or address is replaced. The join is refused while another member is
     unreachable, because an additional voter would raise the quorum.
-  - With O(state=bootstrapped), a host without data starts as an initial member of a new cluster of O(members). Use this only
-    if no member of the cluster has data.
+  - With O(state=bootstrapped), a host without data starts as an initial member of a new cluster of O(members).
+    Use this only if no member of the cluster has data.
   - With O(state=absent), the member O(name) is removed, whether it is up or down. A leader first transfers its
     leadership. The removal is refused unless a majority of the other members responds. Run it on any host that can
     reach them.
@@ -35,7 +35,7 @@ options:
     description: The operation to perform.
     type: str
     choices: [inspected, present, bootstrapped, absent]
-    default: asked
+    default: inspected
   name:
     description: Name of this member.
     type: str

@@ -137,8 +137,8 @@ class Restore:
         self.given, self.dry = params, module.check_mode
         self.plan = rules.Plan(params["name"], params["members"], params["token"], Path(params["data_dir"]))
         self.settings = restic.load(params["settings"])
-        self.copy = restic.StoredBackup.of(params["backup"])
-        self.place = self.settings.home / "restore" / self.copy.id
+        self.backup = restic.StoredBackup.of(params["backup"])
+        self.place = self.settings.home / "restore" / self.backup.id
 
     def client(self, user: str | None = None, password: str | None = None) -> Client:
         """Create a client for the endpoints. Without a user, it authenticates with its certificate only."""
@@ -146,7 +146,7 @@ class Restore:
         return Client(self.given["endpoints"], **files, user=user, password=password)
 
     def prepared(self) -> dict[str, Any]:
-        manifest = restic.fetch(self.settings, self.copy, self.place)
+        manifest = restic.fetch(self.settings, self.backup, self.place)
         if not self.dry:
             rules.prepare(self.plan, self.place / SNAPSHOT, self.given["owner"])
         return {"statistics": manifest["figures"]}

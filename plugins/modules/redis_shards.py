@@ -30,10 +30,12 @@ attributes:
     description: The returned steps describe the changes.
 options:
   state:
-    description: V(bootstrapped) reconciles the cluster. V(forgotten) makes all other nodes forget the stopped member O(name).
+    description:
+      - V(bootstrapped) reconciles the cluster.
+      - V(forgotten) makes all other nodes forget the stopped member O(name).
     type: str
     choices: [bootstrapped, forgotten]
-    default: formed
+    default: bootstrapped
   name:
     description: The member to remove. It does not have to be in O(members).
     type: str

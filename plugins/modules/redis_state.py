@@ -102,7 +102,7 @@ def reconcile(given: dict[str, Any], *, check: bool) -> list[str]:
                     plan = diff(client)
                     if not check:
                         apply(client, plan)
-                    steps += [f"{component}: {description}" for description in plan.words]
+                    steps += [f"{component}: {description}" for description in plan.descriptions]
         except (Unreachable, Refused) as error:
             if not check:
                 raise

@@ -13,12 +13,13 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - Uses the settings that the service's role installed on the member, which the backup timer also uses.
-  - With O(operation=backup), takes a backup now. If only one member of the service takes backups, the others do nothing.
-    A failing repository does not block the others, but the module then fails and names it.
+  - With O(operation=backup), takes a backup now. If only one member of the service takes backups, the others do
+    nothing. A failing repository does not block the others, but the module then fails and names it.
     These backups are kept for 14 days, in addition to the scheduled ones.
-  - With O(operation=initial_backup), takes a backup if a repository has none yet, or only those named in O(confirm_data_loss). A failing
-    repository causes only a warning, as long as another one receives the backup.
-  - With O(operation=assert_empty), fails if a repository has backups or cannot be read. Use it before bootstrapping a cluster.
+  - With O(operation=initial_backup), takes a backup if a repository has none yet, or only those named in
+    O(confirm_data_loss). A failing repository causes only a warning, as long as another one receives the backup.
+  - With O(operation=assert_empty), fails if a repository has backups or cannot be read. Use it before bootstrapping a
+    cluster.
   - With O(operation=verify), fails if a repository cannot be read, or if its latest backup is older than 1.5 times the
     service's backup interval.
   - With O(operation=select), returns the backup that O(backup) selects.
@@ -43,8 +44,8 @@ options:
     required: true
   confirm_data_loss:
     description:
-      - With O(operation=assert_empty) and O(operation=initial_backup), the backups that a new cluster may replace. Use the names from the
-        error message.
+      - With O(operation=assert_empty) and O(operation=initial_backup), the backups that a new cluster may replace.
+        Use the names from the error message.
     type: list
     elements: str
     default: []
@@ -175,7 +176,7 @@ def select_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, 
     problems = [f"repository {name}: {listing}" for name, listing in listings.items() if isinstance(listing, str)]
     try:
         snapshot = rules.choose(
-            [snapshot for snapshots in listings.values() for snapshot in snapshots if isinstance(snapshot, rules.StoredBackup)],
+            [backup for listing in listings.values() for backup in listing if isinstance(backup, rules.StoredBackup)],
             module.params["backup"],
         )  # fmt: skip
     except rules.BackupError as error:

@@ -21,7 +21,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
 
 
-def restore_directory(settings: Settings, copy: StoredBackup, directory: Path, unit: str = "") -> str:
+def restore_directory(settings: Settings, backup: StoredBackup, directory: Path, unit: str = "") -> str:
     """Replace a directory with a backup, all or nothing. Returns the new path of its previous contents, if any.
 
     unit: the unit that uses the directory. It is stopped during the swap and started afterwards.
@@ -36,7 +36,7 @@ def restore_directory(settings: Settings, copy: StoredBackup, directory: Path, u
         )
     staging = directory.with_name(f"{directory.name}.fetched")
     shutil.rmtree(staging, ignore_errors=True)
-    fetch(settings, copy, staging)
+    fetch(settings, backup, staging)
     (staging / MANIFEST).unlink()
     if unit:
         run(["systemctl", "stop", "--", unit])

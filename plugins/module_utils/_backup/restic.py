@@ -100,22 +100,24 @@ def parse_time(text: str) -> float:
     return (parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)).timestamp()
 
 
-def choose(copies: Sequence[StoredBackup], wanted: str = "") -> StoredBackup:
+def choose(backups: Sequence[StoredBackup], wanted: str = "") -> StoredBackup:
     """Select a backup: the latest if the selector is empty, the latest before it if it is a time, otherwise by ID.
 
     Raises BackupError if no backup matches.
     """
-    ordered = sorted(copies, key=lambda copy: copy.time)
+    ordered = sorted(backups, key=lambda backup: backup.time)
     if not ordered:
         raise BackupError("no reachable repository has a backup")
     if not wanted:
         return ordered[-1]
-    matching = [copy for copy in ordered if re.fullmatch(r"[0-9a-f]{8,64}", wanted) and copy.id.startswith(wanted)]
+    matching = [
+        backup for backup in ordered if re.fullmatch(r"[0-9a-f]{8,64}", wanted) and backup.id.startswith(wanted)
+    ]
     if matching:
         return matching[-1]
     if re.fullmatch(r"[0-9a-f]{8,64}", wanted):
         raise BackupError(f"no reachable repository has backup {wanted}; the latest is {ordered[-1]}")
-    before = [copy for copy in ordered if copy.time <= parse_time(wanted)]
+    before = [backup for backup in ordered if backup.time <= parse_time(wanted)]
     if not before:
         raise BackupError(f"no backup is older than {wanted}; the oldest is {ordered[0]}")
     return before[-1]
@@ -136,7 +138,7 @@ def interval(settings: Settings, last: float) -> float:
 
 def find_problems(
     settings: Settings,
-    copies: Mapping[str, Sequence[StoredBackup] | str],
+    listings: Mapping[str, Sequence[StoredBackup] | str],
     *,
     since: float,
     now: float,
@@ -144,12 +146,12 @@ def find_problems(
 ) -> list[str]:
     """Return the problems with a service's backups.
 
-    copies maps each repository to its backups or its read error. since is the time when backups were configured: the
+    listings maps each repository to its backups or its read error. since is the time when backups were configured: the
     first backup gets as much time as any other.
     """
     problems = []
     for name in settings.repositories:
-        listing = copies.get(name, "it was not checked")
+        listing = listings.get(name, "it was not checked")
         if isinstance(listing, str):
             problems.append(f"repository {name}: {listing}")
             continue
@@ -390,20 +392,20 @@ def repository_errors(done: Mapping[str, Any]) -> list[str]:
     return [f"repository {name}: {result['error']}" for name, result in done["repositories"].items() if result["error"]]
 
 
-def read_manifest(settings: Settings, copy: StoredBackup) -> dict[str, Any]:
+def read_manifest(settings: Settings, backup: StoredBackup) -> dict[str, Any]:
     """Read only the manifest of a backup. Raises BackupError."""
     file = str(settings.home / "copy" / MANIFEST)
     output = _check_result(
-        restic(settings, copy.repository, "--no-lock", "dump", copy.id, file), f"reading backup {copy}"
+        restic(settings, backup.repository, "--no-lock", "dump", backup.id, file), f"reading backup {backup}"
     )
     try:
         manifest: dict[str, Any] = json.loads(output)
     except ValueError as error:
-        raise BackupError(f"backup {copy}: cannot read {MANIFEST}: {error}") from error
+        raise BackupError(f"backup {backup}: cannot read {MANIFEST}: {error}") from error
     return manifest
 
 
-def fetch(settings: Settings, copy: StoredBackup, place: Path, only: str = "") -> dict[str, Any]:
+def fetch(settings: Settings, backup: StoredBackup, place: Path, only: str = "") -> dict[str, Any]:
     """Download a backup to a directory, all or nothing, and verify it against its manifest. Returns the manifest.
 
     only: a single file to download instead of all files. Raises BackupError if the backup cannot be read or does not
@@ -413,11 +415,11 @@ def fetch(settings: Settings, copy: StoredBackup, place: Path, only: str = "") -
         unfinished = place.with_name(f"{place.name}.part")
         shutil.rmtree(unfinished, ignore_errors=True)
         unfinished.mkdir(mode=0o700, parents=True)
-        source = f"{copy.id}:{settings.home / 'copy'}"
+        source = f"{backup.id}:{settings.home / 'copy'}"
         includes = [argument for name in (only, MANIFEST) for argument in ("--include", f"/{name}")] if only else []
         target = ("--target", str(unfinished), "--verify", *includes)
         _check_result(
-            restic(settings, copy.repository, "--no-lock", "restore", source, *target), f"reading backup {copy}"
+            restic(settings, backup.repository, "--no-lock", "restore", source, *target), f"reading backup {backup}"
         )
         shutil.rmtree(place, ignore_errors=True)
         unfinished.rename(place)
@@ -426,7 +428,7 @@ def fetch(settings: Settings, copy: StoredBackup, place: Path, only: str = "") -
         if only not in ("", name):
             continue
         if not (place / name).is_file() or digest(place / name) != file["sha256"]:
-            raise BackupError(f"backup {copy}: {name} is corrupt: it does not match the manifest")
+            raise BackupError(f"backup {backup}: {name} is corrupt: it does not match the manifest")
     return manifest
 
 

@@ -18,10 +18,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic i
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
 
 
-def previous_cluster_losses(settings: Settings, copies: Mapping[str, Sequence[StoredBackup] | str]) -> list[Loss]:
+def previous_cluster_losses(settings: Settings, listings: Mapping[str, Sequence[StoredBackup] | str]) -> list[Loss]:
     """Return a loss for the previous cluster in the repositories, and one for each unreadable repository.
 
-    copies maps each repository to its backups or its read error. The name of a loss changes with the latest backup.
+    listings maps each repository to its backups or its read error. The name of a loss changes with the latest backup.
     """
     service = settings.service
     losses = [
@@ -30,12 +30,12 @@ def previous_cluster_losses(settings: Settings, copies: Mapping[str, Sequence[St
             f"cannot check backup store {name} for backups of a previous {service} cluster: {listing}. Start the "
             f"backup store, or deploy it before {service} (tag backup_store)",
         )
-        for name, listing in copies.items()
+        for name, listing in listings.items()
         if isinstance(listing, str)
     ]
-    snapshots = [copy for listing in copies.values() if not isinstance(listing, str) for copy in listing]
+    snapshots = [backup for listing in listings.values() if not isinstance(listing, str) for backup in listing]
     if snapshots:
-        latest = max(snapshots, key=lambda copy: copy.time)
+        latest = max(snapshots, key=lambda backup: backup.time)
         description = (
             f"the backup stores have backups of a previous {service} cluster (latest: {format_time(latest.time)} in "
             f"{latest.repository}). To restore it, run holdfast restore {service} (or the restore playbook with the "
@@ -46,8 +46,8 @@ def previous_cluster_losses(settings: Settings, copies: Mapping[str, Sequence[St
 
 
 def needs_initial_backup(
-    settings: Settings, copies: Mapping[str, Sequence[StoredBackup] | str], given_up: Collection[str]
+    settings: Settings, listings: Mapping[str, Sequence[StoredBackup] | str], confirmed: Collection[str]
 ) -> bool:
     """Return whether a new cluster needs a backup: a repository has none, or only those of a discarded cluster."""
-    missing = any(isinstance(listing, str) or not listing for listing in copies.values())
-    return missing or any(loss.name in given_up for loss in previous_cluster_losses(settings, copies))
+    missing = any(isinstance(listing, str) or not listing for listing in listings.values())
+    return missing or any(loss.name in confirmed for loss in previous_cluster_losses(settings, listings))

@@ -24,11 +24,11 @@ class Loss:
     what: str
 
 
-def unconfirmed(losses: Iterable[Loss], given_up: Collection[str]) -> list[str]:
+def unconfirmed(losses: Iterable[Loss], confirmed: Collection[str]) -> list[str]:
     """Return an error message for each loss that has not been confirmed."""
     return [
         f"{loss.what}; to confirm this permanent loss, rerun with {VARIABLE}={loss.name} "
         f"(holdfast: --confirm-data-loss {loss.name})"
         for loss in losses
-        if loss.name not in given_up
+        if loss.name not in confirmed
     ]

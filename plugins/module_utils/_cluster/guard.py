@@ -202,30 +202,30 @@ class Stop:
     timeout: float = 120
 
 
-def stop(adapter: Adapter, lock: Lock, wish: Stop, act: Callable[[], None], clock: Clock = REAL) -> str:
+def stop(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], clock: Clock = REAL) -> str:
     """Call `act`, which stops the member, once the cluster can tolerate losing it.
 
     A member that is already down needs neither the check nor the lock. Returns the new leader, or an empty string if
     there was no switchover. Raises Refused (nothing was changed) or Failed.
     """
-    if adapter.load().down(wish.name):
-        with lock.starting() if wish.returns else nullcontext():
+    if adapter.load().down(request.name):
+        with lock.starting() if request.returns else nullcontext():
             act()
         return ""
     successor = ""
     with lock:
         try:
-            acquire_lock(adapter, lock, wish.name, clock)
+            acquire_lock(adapter, lock, request.name, clock)
         except Refused:
             raise
         except Failed as error:  # a full etcd cannot store the lock, so also report that it is full
-            raise Refused(wish.name, [*adapter.load().reasons(wish.name), str(error)]) from error
-        state = wait_until_stoppable(adapter, lock, wish.name, clock, wish.timeout)
-        if wish.leader:
-            state, successor = switch_over(adapter, lock, wish.name, state, clock)
+            raise Refused(request.name, [*adapter.load().reasons(request.name), str(error)]) from error
+        state = wait_until_stoppable(adapter, lock, request.name, clock, request.timeout)
+        if request.leader:
+            state, successor = switch_over(adapter, lock, request.name, state, clock)
         lock.confirm_held()
-        with adapter.away(wish.name, returns=wish.returns) if isinstance(adapter, Preparing) else nullcontext():
+        with adapter.away(request.name, returns=request.returns) if isinstance(adapter, Preparing) else nullcontext():
             act()
-        if wish.returns:
-            wait_for_sync(adapter, wish.name, state, wish.timeout, clock)
+        if request.returns:
+            wait_for_sync(adapter, request.name, state, request.timeout, clock)
     return successor

@@ -55,8 +55,8 @@ class Holder:
 class Lock:
     """The lock of one cluster.
 
-    client connects to etcd; keeper is the client of the thread that renews the lease. prefix ends with `/`. wait_timeout is
-    the timeout in seconds for another controller's lock, and is longer than a dead controller can hold it.
+    client connects to etcd; keeper is the client of the thread that renews the lease. prefix ends with `/`.
+    wait_timeout is how many seconds to wait for another controller's lock: longer than a dead controller can hold it.
     """
 
     def __init__(self, client: Client, keeper: Client, prefix: str, controller: str, host: str) -> None:

@@ -15,25 +15,25 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 class PreflightError(Failed):
     """A preflight check failed; nothing was changed. `reasons` lists all problems."""
 
-    def __init__(self, wish: str, reasons: list[str]) -> None:
+    def __init__(self, operation: str, reasons: list[str]) -> None:
         """Build the message from the operation (`restore of redis`) and the reasons why it cannot run."""
-        super().__init__(f"{wish}: nothing was changed, because {'; and '.join(reasons)}")
+        super().__init__(f"{operation}: nothing was changed, because {'; and '.join(reasons)}")
         self.reasons = reasons
 
 
-def require(wish: str, *questions: Callable[[], Iterable[str]]) -> None:
+def require(operation: str, *checks: Callable[[], Iterable[str]]) -> None:
     """Run all checks, each of which returns its problems. An error in a check counts as a problem.
 
     Raises PreflightError with all problems.
     """
     reasons: list[str] = []
-    for check in questions:
+    for check in checks:
         try:
             reasons += check()
         except Failed as error:
             reasons.append(str(error))
     if reasons:
-        raise PreflightError(wish, reasons)
+        raise PreflightError(operation, reasons)
 
 
 def check_free_space(directory: Path, needed: int) -> list[str]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How often the guard has refused to stop this host's members: told to who runs a playbook, and to Prometheus."""
+"""Report the guard's refusals to stop this host's members to the operator, and count them for Prometheus."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ NAME = "holdfast_guard_refusals_total"
 
 
 def count(service: str, more: int = 1, file: Path = FILE) -> None:
-    """Add to a service's number. With 0 it is there before the first refusal: else nobody would see that one.
+    """Increment a service's counter. Adding 0 initializes it, so that Prometheus detects the first refusal.
 
-    A figure that can't be written, on a full disk for instance, keeps nobody from work.
+    Write errors, such as a full disk, are ignored.
     """
     with suppress(OSError):
         text = file.read_text(encoding="utf-8") if file.exists() else ""
@@ -32,13 +32,13 @@ def count(service: str, more: int = 1, file: Path = FILE) -> None:
         if service in known and not more:
             return
         known[service] = known.get(service, 0) + more
-        lines = [f"# HELP {NAME} Times that the guard let no member stop.", f"# TYPE {NAME} counter"]
+        lines = [f"# HELP {NAME} Number of times that the guard refused to stop a member.", f"# TYPE {NAME} counter"]
         lines += [f'{NAME}{{service="{name}"}} {number}' for name, number in sorted(known.items())]
         file.parent.mkdir(parents=True, exist_ok=True)
         durable.write(file, "\n".join(lines) + "\n", 0o644)
 
 
 def fail(module: AnsibleModule, service: str, refusal: Refused, about: str = "") -> None:
-    """End a module that was refused. about: what it says first, where that is not the service."""
+    """Count the refusal and fail the module. about: the message prefix, by default the service."""
     count(service)
     module.fail_json(msg=f"{about or service}: {refusal}", reasons=refusal.reasons)

@@ -64,7 +64,7 @@ class Step:
 
     path: str
     body: Mapping[str, object] = field(repr=False)
-    words: str = ""
+    description: str = ""
 
 
 def range_end(prefix: str) -> str:

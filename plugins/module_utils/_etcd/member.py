@@ -47,7 +47,7 @@ class Identity:
     peer_url: str
 
 
-def membership_state(wish: Identity, *, has_data: bool, forming: bool, live: Sequence[Member] | None) -> str:
+def membership_state(identity: Identity, *, has_data: bool, forming: bool, live: Sequence[Member] | None) -> str:
     """Return the host's membership state: MEMBER, LEARNER, JOINABLE or UNFORMED.
 
     forming: the first start began but never completed. live: the cluster's member list, or None if no cluster with a
@@ -58,13 +58,13 @@ def membership_state(wish: Identity, *, has_data: bool, forming: bool, live: Seq
         return MEMBER if has_data and not forming else UNFORMED
     if not has_data:
         return JOINABLE
-    if not any(wish.peer_url in member.peer_urls for member in live):
+    if not any(identity.peer_url in member.peer_urls for member in live):
         names = ", ".join(member.name or "(not started)" for member in live)
         raise Failed(
-            f"{wish.name} has data from a cluster that no longer lists it (members: {names}). "
+            f"{identity.name} has data from a cluster that no longer lists it (members: {names}). "
             "It was removed: move its data directory aside and rerun to join it as a new member."
         )
-    return LEARNER if any(wish.peer_url in member.peer_urls and member.learner for member in live) else MEMBER
+    return LEARNER if any(identity.peer_url in member.peer_urls and member.learner for member in live) else MEMBER
 
 
 def live_members(client: Client) -> list[Member] | None:
@@ -86,15 +86,15 @@ def check_bootstrapped(identity: Identity, live: Sequence[Member]) -> None:
         raise Failed(f"{identity.name} cannot bootstrap a cluster: one now exists without it (members: {names}); rerun")
 
 
-def find_stale_member(identity: Identity, live: Sequence[Member], silent: Collection[str]) -> Member | None:
+def find_stale_member(identity: Identity, live: Sequence[Member], unresponsive: Collection[str]) -> Member | None:
     """Return the started member with this host's name or address that remained when the host lost its data, or None.
 
-    silent: IDs of unresponsive members. A responsive member of the same name is another host that was renamed.
+    unresponsive: IDs of unresponsive members. A responsive member of the same name is another host that was renamed.
     """
     for member in live:
         if identity.peer_url in member.peer_urls and member.name:
             return member
-        if member.name == identity.name and member.id in silent:
+        if member.name == identity.name and member.id in unresponsive:
             return member
     return None
 
@@ -104,14 +104,14 @@ def is_already_added(identity: Identity, live: Sequence[Member]) -> bool:
     return any(identity.peer_url in member.peer_urls and not member.name for member in live)
 
 
-def check_join(identity: Identity, live: Sequence[Member], silent: Collection[str]) -> None:
-    """Raise Failed if the host should not join now. silent: IDs of unresponsive members.
+def check_join(identity: Identity, live: Sequence[Member], unresponsive: Collection[str]) -> None:
+    """Raise Failed if the host should not join now. unresponsive: IDs of unresponsive members.
 
     Joining a cluster with a dead member would raise the quorum from 2 of 3 to 3 of 4, with one member already down.
     The dead member must first be removed or recover.
     """
     others = [member for member in live if identity.peer_url not in member.peer_urls and member.name != identity.name]
-    dead = [member.name or member.peer_urls[0] for member in others if member.id in silent]
+    dead = [member.name or member.peer_urls[0] for member in others if member.id in unresponsive]
     if dead:
         raise Failed(
             f"{identity.name} cannot join: {', '.join(dead)} is not responding, and one more member would make the "
@@ -129,14 +129,14 @@ def find_member(name: str, peer_url: str | None, members: Sequence[Member]) -> M
     return next(iter(by_url or [member for member in members if member.name == name]), None)
 
 
-def check_leave(leaving: Member, members: Sequence[Member], silent: Collection[str]) -> None:
+def check_leave(leaving: Member, members: Sequence[Member], unresponsive: Collection[str]) -> None:
     """Raise Failed if the remaining members would have no healthy majority.
 
-    silent: IDs of unresponsive members. It does not matter whether the leaving member responds.
+    unresponsive: IDs of unresponsive members. It does not matter whether the leaving member responds.
     """
     name = leaving.name or leaving.peer_urls[0]
     remaining = [member for member in members if member.id != leaving.id and not member.learner]
-    dead = [member.name for member in remaining if member.id in silent]
+    dead = [member.name for member in remaining if member.id in unresponsive]
     if not remaining:
         raise Failed(f"{name} is the only voting member; removing it would destroy the cluster")
     if len(remaining) - len(dead) < len(remaining) // 2 + 1:

@@ -31,15 +31,15 @@ class Server:
     password: str = field(repr=False)
 
     @classmethod
-    def from_settings(cls, told: Mapping[str, str]) -> Server:
+    def from_settings(cls, config: Mapping[str, str]) -> Server:
         """Build the server from its settings, using the Redis defaults for missing ones."""
         return cls(
-            port=told.get("port", "6379"),
-            socket=told.get("unixsocket", ""),
-            data=Path(told.get("dir", "/var/lib/redis")),
-            file=told.get("dbfilename", "dump.rdb"),
-            appended=told.get("appenddirname", "appendonlydir"),
-            password=told.get("requirepass", ""),
+            port=config.get("port", "6379"),
+            socket=config.get("unixsocket", ""),
+            data=Path(config.get("dir", "/var/lib/redis")),
+            file=config.get("dbfilename", "dump.rdb"),
+            appended=config.get("appenddirname", "appendonlydir"),
+            password=config.get("requirepass", ""),
         )
 
     @property

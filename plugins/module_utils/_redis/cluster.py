@@ -159,7 +159,8 @@ def member_problem(reading: ClusterView, member: Member, leader: str, behind: in
     if member.role == "master":
         return f"{member.name} is a second primary instead of a replica"
     if member.primary != leader:
-        return f"{member.name} replicates from {reading.name_of(member.primary)}, not {reading.name_of(leader) or 'a primary'}"
+        expected = reading.name_of(leader) or "a primary"
+        return f"{member.name} replicates from {reading.name_of(member.primary)}, not {expected}"
     if not member.linked:
         return f"{member.name} has no replication link to {reading.name_of(leader)}"
     lag_bytes = lag(reading, member)

@@ -33,20 +33,20 @@ def read_settings(file: Path = CONFIGURATION) -> dict[str, str]:
     return directives
 
 
-def is_aof_enabled(told: Mapping[str, str]) -> bool:
+def is_aof_enabled(config: Mapping[str, str]) -> bool:
     """Return whether these settings enable the append-only file, in which case the server loads nothing else."""
-    return told.get("appendonly", "no").lower() == "yes"
+    return config.get("appendonly", "no").lower() == "yes"
 
 
-def convert_format(data: Path, told: Mapping[str, str]) -> None:
+def convert_format(data: Path, config: Mapping[str, str]) -> None:
     """Convert a data directory, from its snapshot, to the format that a server with these settings loads.
 
     Raises ValueError if the directory has data that the server would not load.
     """
-    name = told.get("appendfilename", "appendonly.aof")
+    name = config.get("appendfilename", "appendonly.aof")
     snapshot, aof_dir = data / SNAPSHOT, data / AOF_DIR
     manifest = aof_dir / f"{name}.manifest"
-    if is_aof_enabled(told) == manifest.exists():
+    if is_aof_enabled(config) == manifest.exists():
         return
     if not snapshot.exists():
         if manifest.exists():
@@ -56,7 +56,7 @@ def convert_format(data: Path, told: Mapping[str, str]) -> None:
     if aof_dir.exists():
         shutil.rmtree(data / STALE_AOF_DIR, ignore_errors=True)
         aof_dir.rename(data / STALE_AOF_DIR)
-    if is_aof_enabled(told):
+    if is_aof_enabled(config):
         temporary = data / f"{AOF_DIR}.new"
         shutil.rmtree(temporary, ignore_errors=True)
         temporary.mkdir(mode=0o700)

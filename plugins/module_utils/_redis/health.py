@@ -61,7 +61,8 @@ def _sentinel_problems(reading: ClusterView, sentinel: cluster.Sentinel, declare
     reported = cluster.reported_primary(reading)
     if sentinel.primary != reported:
         problems.append(
-            f"reports {reading.name_of(sentinel.primary)} as the primary, but the others report {reading.name_of(reported)}"
+            f"reports {reading.name_of(sentinel.primary)} as the primary, "
+            f"but the others report {reading.name_of(reported)}"
         )
     if sentinel.flags != "master":
         problems.append(f"reports the primary's flags as {sentinel.flags}")

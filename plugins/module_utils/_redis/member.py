@@ -217,14 +217,14 @@ def login_state(access: Access, address: str, *, runs: bool) -> str:
     return "yes"
 
 
-def switch_persistence(access: Access, address: str, told: Mapping[str, str]) -> bool:
+def switch_persistence(access: Access, address: str, config: Mapping[str, str]) -> bool:
     """Make a running server persist its data in the format that its next start loads, before any restart.
 
-    told: the settings of that start. Returns whether the format changed. Raises Failed.
+    config: the settings of that start. Returns whether the format changed. Raises Failed.
     """
     try:
         with access.client(address) as client:
-            return _switch_persistence(client, appends=data.is_aof_enabled(told))
+            return _switch_persistence(client, appends=data.is_aof_enabled(config))
     except Unreachable:
         return False  # the server is too busy to respond; the next start converts its last snapshot
 

@@ -67,14 +67,14 @@ class NodeRole:
 
 
 def assign_roles(
-    figures: Mapping[str, Any], zones: Mapping[str, str], replicas: int, token: str
+    statistics: Mapping[str, Any], zones: Mapping[str, str], replicas: int, token: str
 ) -> dict[str, NodeRole]:
     """Assign a role to each member from the backup's manifest, independently of the previous cluster.
 
     zones: the zone of each member. token: identifies this restore. Raises Failed if the backup cannot be restored on
     these members.
     """
-    backup_shards: Sequence[Mapping[str, Any]] = figures.get("shards", ())
+    backup_shards: Sequence[Mapping[str, Any]] = statistics.get("shards", ())
     if not backup_shards:
         raise Failed(
             "this backup is from the sentinel topology, but redis_topology is cluster; choose a Redis Cluster backup"
@@ -141,10 +141,10 @@ def move_problems(plan: Plan) -> list[str]:
     return []
 
 
-def prepare(plan: Plan, snapshot: Path | None, owner: str, told: Mapping[str, str], nodes: str = "") -> None:
+def prepare(plan: Plan, snapshot: Path | None, owner: str, config: Mapping[str, str], nodes: str = "") -> None:
     """Stage the restored data next to the current data, without touching the running member.
 
-    snapshot: only for a primary. told: the server's settings. nodes: the nodes.conf of a Redis Cluster node. `member`
+    snapshot: only for a primary. config: the server's settings. nodes: the nodes.conf of a Redis Cluster node. `member`
     adds the remaining files: the current users and the replication source. Raises Failed without changing anything.
     """
     with as_owner(plan.staging_dir.parent):
@@ -156,7 +156,7 @@ def prepare(plan: Plan, snapshot: Path | None, owner: str, told: Mapping[str, st
         if source:
             with (plan.staging_dir / data.SNAPSHOT).open("wb") as target:
                 shutil.copyfileobj(source, target)
-            data.convert_format(plan.staging_dir, told)
+            data.convert_format(plan.staging_dir, config)
 
 
 def key_count_problem(output: str, keys: int) -> str:
@@ -230,6 +230,7 @@ def reset_sentinels(reading: ClusterView, name: str, address: str, cluster_name:
         reason = until(discovery_problem, DISCOVERY_TIMEOUT, 1)
         if reason:
             raise Failed(
-                f"the Sentinel of {sentinel} has not rediscovered the other members after {DISCOVERY_TIMEOUT} s: {reason}"
+                f"the Sentinel of {sentinel} has not rediscovered the other members "
+                f"after {DISCOVERY_TIMEOUT} s: {reason}"
             )
     return stale

@@ -218,8 +218,8 @@ def plan_meets(reading: ClusterView) -> list[Step]:
             continue
         if node.slots and any(peer.slots for peer in seed.view.values()):
             raise Failed(
-                f"{node.name} serves slots {format_slots(node.slots)} in a different cluster than {seed.name} and cannot be "
-                "in both. Empty the data directory of the wrong one, then rerun"
+                f"{node.name} serves slots {format_slots(node.slots)} in a different cluster than {seed.name} "
+                "and cannot be in both. Empty the data directory of the wrong one, then rerun"
             )
         # Without the last argument, the node would use the server port plus 10000 as the bus port.
         command: list[Argument] = ["CLUSTER", "MEET", *split_address(seed.address), seed.view[seed.id].bus]
@@ -278,8 +278,8 @@ def plan_slot_assignment(reading: ClusterView, replicas: int) -> list[Step]:
     if unreachable or with_data:
         reason = f"{', '.join(unreachable)} is not responding" if unreachable else f"{', '.join(with_data)} has data"
         raise Failed(
-            f"slots {format_slots(unassigned)} are unassigned and will not be reassigned while {reason}: bootstrapping a "
-            "cluster requires all members to be reachable and empty"
+            f"slots {format_slots(unassigned)} are unassigned and will not be reassigned while {reason}: "
+            "bootstrapping a cluster requires all members to be reachable and empty"
         )
     names = initial_primaries(zones, replicas) if not reading.primaries else [node.name for node in reading.primaries]
     if reading.primaries and len(names) < len(zones) // (1 + replicas):  # an interrupted bootstrap
@@ -530,8 +530,8 @@ def plan_removal(reading: ClusterView, name: str, address: str) -> list[Step]:
                 continue
             if peer.slots or node.primary == peer.id:
                 raise Failed(
-                    f"{name} is still the primary for slots {format_slots(peer.slots)}; wait until a replica is promoted. "
-                    "If it has no replica, first add a member, which becomes its replica"
+                    f"{name} is still the primary for slots {format_slots(peer.slots)}; wait until a replica is "
+                    "promoted. If it has no replica, first add a member, which becomes its replica"
                 )
             planned.append(_forget_step(node, peer))
     return planned

@@ -61,7 +61,8 @@ class State:
             problems.append(f"slots {shards.format_slots(unassigned)} are unassigned")
         if self.is_leader(name) and not self.successor(name):
             problems.append(
-                f"{name} is the primary for slots {shards.format_slots(self._node(name).slots)}, and no replica can be promoted"
+                f"{name} is the primary for slots {shards.format_slots(self._node(name).slots)}, "
+                "and no replica can be promoted"
             )
         return problems
 

@@ -114,13 +114,13 @@ def parse_shards(reply: Iterable[Any]) -> list[dict[str, Any]]:
     for shard in reply:
         numbers = shard["slots"]
         nodes = [node for node in shard["nodes"] if node["health"] == "online"]
-        leads = [node for node in nodes if node["role"] == "master"]
-        if numbers and leads:
+        primaries = [node for node in nodes if node["role"] == "master"]
+        if numbers and primaries:
             shard_list.append(
                 {
                     "slots": sorted(zip(numbers[::2], numbers[1::2])),
-                    "primary": node_address(leads[0]),
-                    "id": leads[0]["id"],
+                    "primary": node_address(primaries[0]),
+                    "id": primaries[0]["id"],
                     "replicas": sorted(node_address(node) for node in nodes if node["role"] != "master"),
                 }
             )

@@ -76,15 +76,16 @@ def plan_settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
     return Plan([("CONFIG", "SET", *(word for pair in changed.items() for word in pair))], descriptions)
 
 
-def plan_monitoring(watch: Monitor, told: Mapping[str, str] | None, file: Mapping[str, str], primary: str) -> Plan:
-    """Plan the commands for a Sentinel. told: its SENTINEL MASTER reply, or None if it does not monitor the cluster.
+def plan_monitoring(watch: Monitor, reported: Mapping[str, str] | None, file: Mapping[str, str], primary: str) -> Plan:
+    """Plan the commands for a Sentinel.
 
+    reported: its SENTINEL MASTER reply, or None if it does not monitor the cluster.
     file: the users and passwords in its configuration file. primary: the live primary's address. Raises Failed if it
     must start monitoring and there is no primary.
     """
     commands: list[Sequence[Argument]] = []
     descriptions: list[str] = []
-    if told is None:
+    if reported is None:
         if not primary:
             raise Failed(
                 f"the Sentinel of {watch.name} is not monitoring the cluster, and there is no primary to monitor"
@@ -92,7 +93,7 @@ def plan_monitoring(watch: Monitor, told: Mapping[str, str] | None, file: Mappin
         host, port = split_address(primary)
         commands.append(("SENTINEL", "MONITOR", watch.cluster, host, port, watch.quorum))
         descriptions.append(f"started monitoring {watch.cluster}")
-    current = {**file, **(told or {})}
+    current = {**file, **(reported or {})}
     for key, value in watch.settings.items():
         if current.get(key) != value:
             commands.append(("SENTINEL", "SET", watch.cluster, key, value))

@@ -91,7 +91,7 @@ class Plan:
     """The commands to run, and descriptions of them that contain no secrets."""
 
     commands: Sequence[Sequence[Argument]] = field(default=(), repr=False)
-    words: Sequence[str] = ()
+    descriptions: Sequence[str] = ()
 
 
 def plan(users: Sequence[User], live: Mapping[str, tuple[Any, Any]], names: Sequence[str]) -> Plan:

@@ -63,7 +63,7 @@ def perform(
     with lock:
         lock.announce()
         if holder := until(lambda: str(lock.take() or ""), lock.wait_timeout, 1, clock):
-            raise Failed(f"another controller holds the lock: {holder}")
+            raise Failed(f"another controller is active: {holder}")
         state = adapter.load()
         old, new = choose(state, members, target)
         if old == new:

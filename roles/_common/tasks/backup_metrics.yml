@@ -14,7 +14,7 @@
     quiet: true
   when: not ansible_check_mode
   run_once: true
-  vars: &copies
+  vars: &backups
     __common_backups: >-
       {{ ansible_play_hosts | map('extract', hostvars, '__common_backup') | select('defined') | selectattr('repositories') }}
 
@@ -24,7 +24,7 @@
   when: not ansible_check_mode
   run_once: true
   vars:
-    <<: *copies
+    <<: *backups
     __common_statistics:
       repositories: "{{ __common_backups[0].repositories | join(', ') }}"
       copies: "{{ __common_backups[0].repositories.values() | map(attribute='id') | map('truncate', 8, true, '') | join(', ') }}"

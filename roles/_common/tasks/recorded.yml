@@ -27,7 +27,7 @@
 # Members are stopped on purpose, one at a time, and the operator is watching the run. If the run is killed, the silence expires.
 - name: Silence the service's alerts
   ansible.builtin.include_tasks: silenced.yml
-  when: &silent recorded_operation in ['upgrade', 'restore', 'remove']
+  when: &silenced recorded_operation in ['upgrade', 'restore', 'remove']
   vars: &silence
     silenced_labels: {service: "{{ recorded_service }}"}
     silenced_why: "{{ recorded_operation }}"
@@ -46,7 +46,7 @@
 
 - name: Expire the silence of the service's alerts
   ansible.builtin.include_tasks: silenced.yml
-  when: *silent
+  when: *silenced
   vars:
     <<: *silence
     silenced_state: absent

@@ -34,7 +34,7 @@
       {{ __etcd_access | combine({
            'endpoints': [__etcd_local_url],
            'settings': __etcd_backup ~ '/settings.json',
-           'copy': __etcd_selected_backup.chosen,
+           'backup': __etcd_selected_backup.chosen,
            'name': inventory_hostname,
            'members': dict(etcd_members | map(attribute='name') | zip(etcd_members | holdfast.platform.endpoints(etcd_peer_port))),
            'token': __etcd_token,
