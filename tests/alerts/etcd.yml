@@ -13,7 +13,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: etcd, host: data-a1}
             exp_annotations:
-              summary: "etcd on data-a1 has had no leader for a minute: PostgreSQL can't choose a new one either"
+              summary: "etcd on data-a1 has had no leader for a minute: PostgreSQL cannot fail over either"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#etcdleaderless
 
   # All members go down, one after the other, so EtcdLeaderless has no metric.

@@ -15,7 +15,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, job: redis, host: data-a1, zone: a}
             exp_annotations:
-              summary: redis on data-a1 has not answered for 2 minutes
+              summary: redis on data-a1 has not responded for 2 minutes
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#memberdown
 
   # The primary disappears, and the replica is not promoted.

@@ -15,7 +15,7 @@ from molecule.etcd.conftest import MEMBERS, Etcd
 from tests.lab.machine import LabError
 from tests.runs import assert_succeeded
 
-CURRENT_PASSWORD = "a-password-that-is-newer-than-the-copy"
+CURRENT_PASSWORD = "a-password-that-is-newer-than-the-backup"
 GATEWAY_SCRIPT = """
 import json, ssl, sys, urllib.error, urllib.request
 tls = ssl.create_default_context(cafile="/etc/holdfast/pki/etcd/ca.crt")
@@ -60,7 +60,7 @@ def test_backup_reaches_other_store_when_one_is_down(etcd: Etcd) -> None:
         verify_run = etcd.play("verify")
         assert verify_run.returncode == 2
         assert "backup of etcd: repository backup-b1: " in verify_run.stdout
-        assert "backup-a1:" not in verify_run.stdout
+        assert "repository backup-a1:" not in verify_run.stdout
     finally:
         etcd.lab.run("backup-b1", "systemctl start holdfast-backup-store")
 

@@ -30,7 +30,7 @@ def test_restore_to_a_time_on_empty_hosts(etcd: Etcd) -> None:
         subprocess.run(renew, cwd=ROOT, env=etcd.lab.environment(), check=True)
     refused = etcd.play("site", "--tags", "base")
     assert refused.returncode != 0
-    assert "copies of an older etcd" in refused.stdout
+    assert "have backups of a previous etcd cluster" in refused.stdout
     assert "holdfast restore etcd" in refused.stdout
     assert_succeeded(etcd.play("restore", "--extra-vars", f"etcd_restore_time={moment}"))
     assert etcd.ctl("get /test/kept --print-value-only").strip() == "before"

@@ -68,7 +68,7 @@ def test_corrupt_file_system_is_repaired_or_needs_data_loss_confirmation(etcd: E
     refused = etcd.play("site", "--tags", "backup_store")
     assert refused.returncode == 2
     assert f"site_confirm_data_loss=image/{STORE}/{USER}" in refused.stdout
-    assert f"{USER} has no file system of its own" in etcd.play("verify", "--tags", "backup_store").stdout
+    assert f"{USER} has no file system mounted" in etcd.play("verify", "--tags", "backup_store").stdout
     assert_succeeded(etcd.play("site", "--tags", "backup_store", "-e", f"site_confirm_data_loss=image/{STORE}/{USER}"))
     assert etcd.lab.run(STORE, f"ls {IMAGE}.*").count(USER) == 1
     etcd.lab.run(STORE, f"rm {IMAGE}.*")

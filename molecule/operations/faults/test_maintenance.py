@@ -37,7 +37,7 @@ def test_a_switchover_moves_the_leader_to_the_named_member(
     assert {name: after[name]["leader"] for name in targets} == targets
     assert services.load("redis", holdfast.lab).cli(targets["redis"], "config get replica-priority").split()[1] == "100"
     assert "already the leader" in holdfast("switchover", "redis", "--to", targets["redis"], "--yes")
-    assert "rabbitmq has no leader to move" in holdfast("switchover", "rabbitmq", "--yes", code=2)
+    assert "rabbitmq has no leader to switch over" in holdfast("switchover", "rabbitmq", "--yes", code=2)
 
 
 def test_a_rolling_restart_restarts_the_leader_last(holdfast: Holdfast, capsys: pytest.CaptureFixture[str]) -> None:

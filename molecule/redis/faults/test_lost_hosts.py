@@ -17,7 +17,7 @@ def test_lost_cluster_is_restored_on_empty_hosts(redis: Redis) -> None:
         redis.lab.run(host, WIPE)
     refused = redis.play("site")
     assert refused.returncode == 2
-    assert "copies of an older redis" in refused.stdout, refused.stdout[-3000:]
+    assert "have backups of a previous redis cluster" in refused.stdout, refused.stdout[-3000:]
     assert "holdfast restore redis" in refused.stdout
     assert_succeeded(redis.play("restore"))
     # Not `dbsize`, which also counts the key that `make verify` writes with a one-minute TTL.

@@ -51,7 +51,7 @@ def test_interrupted_upgrade_resumes_with_primary_last(redis: Redis) -> None:
     assert max(start_times, key=lambda host: start_times[host]) == leader, start_times
     assert redis.primary() != leader
     assert redis.cli("get test:upgrade", redis.primary()) == "kept"
-    assert "nothing is newer: no member was touched" in assert_succeeded(redis.play("upgrade"))
+    assert "no newer packages: no member was changed" in assert_succeeded(redis.play("upgrade"))
     assert_healthy(redis)
 
 
@@ -69,7 +69,7 @@ def test_removed_primary_is_replaced_by_empty_host(redis: Redis) -> None:
     assert_unchanged(redis.play("site"))
 
 
-@pytest.mark.parametrize("when", ["Form the cluster", "Run the member", "Reconcile users"])
+@pytest.mark.parametrize("when", ["Bootstrap the cluster", "Start or restart the member", "Reconcile users"])
 def test_interrupted_bootstrap_results_in_one_cluster(redis: Redis, when: str) -> None:
     for host in MEMBERS:
         redis.lab.run(host, WIPE)

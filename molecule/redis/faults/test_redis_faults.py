@@ -79,7 +79,7 @@ def test_guard_blocks_restart_while_replica_is_down(redis: Redis) -> None:
         changed = ("-e", json.dumps({"redis_settings": {"databases": 9}}), "--limit", up)
         result = redis.play("site", *changed)
         assert result.returncode == 2
-        assert f"{up} may not stop now: {down} is down" in result.stdout, result.stdout[-3000:]
+        assert f"{up} cannot be stopped now: {down} is down" in result.stdout, result.stdout[-3000:]
     finally:
         redis.lab.run(down, "systemctl unmask --runtime -q redis-server; systemctl start redis-server")
     eventually(redis.is_converged, 120, "all replicas follow one primary", pause=0.5)

@@ -101,7 +101,7 @@ def test_abort_after_each_phase_restores_old_passwords(rotation: Rotation, redis
             assert redis.cli("ping") == "PONG"
         result = rotation.rotate(ALL_SECRETS, rotate_abort=True)
         if result.returncode != 0:
-            assert "the old value is refused already" in result.stdout, result.stdout[-3000:]
+            assert "the old value is already rejected" in result.stdout, result.stdout[-3000:]
             assert rotation.rotate(ALL_SECRETS).returncode == 0
     verified = redis.play("verify")
     assert verified.returncode == 0, verified.stdout[-3000:]

@@ -116,7 +116,7 @@ def shards(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     (inventory / "site.yml").write_text(f"---\n{yaml.safe_dump(site, sort_keys=False)}", encoding="utf-8")
     result = Shards(lab, inventory).play("site")
     assert result.returncode == 2
-    assert "redis_topology: cluster is declared, and" in result.stdout, result.stdout[-3000:]
+    assert "redis_topology: cluster is declared, but" in result.stdout, result.stdout[-3000:]
     for host in ("data-a1", "data-b1", "data-c1"):
         lab.run(host, WIPE)
     yield Shards(lab, inventory)
@@ -126,7 +126,7 @@ def test_interrupted_bootstrap_resumes(shards: Shards) -> None:
     """The bootstrap replaces the previous cluster only after the data loss is confirmed."""
     assert_succeeded(shards.play("site", tags="base,backup_store"))
     confirmation = confirm_data_loss(shards.play("site"))
-    shards.kill_run("site", "Make the shards whole", *confirmation)
+    shards.kill_run("site", "Reconcile the shards", *confirmation)
     assert_succeeded(shards.play("site"))
     assert_succeeded(shards.play("verify"))
     assert shards.zones() == ["a", "b", "c"]
@@ -223,27 +223,27 @@ def test_upgrade_restarts_primaries_last(shards: Shards) -> None:
         assert shards.cli("get test:upgrade") == "kept"
         assert_succeeded(shards.play("verify"))
         assert shards.zones() == ["a", "b", "c"]
-        assert "nothing is newer: no member was touched" in assert_succeeded(shards.play("upgrade"))
+        assert "no newer packages: no member was changed" in assert_succeeded(shards.play("upgrade"))
     finally:
         newer_packages.withdraw(shards.lab, MEMBERS)
 
 
 #: Commands that create a key of each type, followed by the commands that read them.
 WRITE_COMMANDS = [
-    *(f"set copied:{number} {number * 7}" for number in range(300)),
-    "hset copied:hash a 1 b 2",
-    "rpush copied:list x y z",
-    "sadd copied:set one",
-    "zadd copied:sorted 1 first 2 second",
-    "xadd copied:stream 1-1 field value",
+    *(f"set restored:{number} {number * 7}" for number in range(300)),
+    "hset restored:hash a 1 b 2",
+    "rpush restored:list x y z",
+    "sadd restored:set one",
+    "zadd restored:sorted 1 first 2 second",
+    "xadd restored:stream 1-1 field value",
 ]
 READ_COMMANDS = [
-    *(f"get copied:{number}" for number in range(300)),
-    "hgetall copied:hash",
-    "lrange copied:list 0 -1",
-    "smembers copied:set",
-    "zrange copied:sorted 0 -1 withscores",
-    "xrange copied:stream - +",
+    *(f"get restored:{number}" for number in range(300)),
+    "hgetall restored:hash",
+    "lrange restored:list 0 -1",
+    "smembers restored:set",
+    "zrange restored:sorted 0 -1 withscores",
+    "xrange restored:stream - +",
 ]
 
 
@@ -256,20 +256,20 @@ def test_restore_recovers_every_key_on_wiped_members(shards: Shards) -> None:
     manifest = json.loads(shards.lab.run(first, "cat /var/lib/holdfast/backup/redis/last.json"))["manifest"]
     slot_ranges = [pair for shard in manifest["figures"]["shards"] for pair in shard["slots"]]
     assert sum(last - begin + 1 for begin, last in slot_ranges) == 16384
-    run_commands(shards.lab, ["set copied:1 other", "set copied:later other"])
+    run_commands(shards.lab, ["set restored:1 other", "set restored:later other"])
     refused = shards.play("restore", "-e", json.dumps({"redis_cluster_replicas": 2}))
     assert refused.returncode == 2
-    assert "this copy has 3 shards, which want 9 members" in refused.stdout
-    assert shards.cli("get copied:1") == "other"
+    assert "this backup has 3 shards, which require 9 members" in refused.stdout
+    assert shards.cli("get restored:1") == "other"
     for host in MEMBERS:
         shards.lab.run(host, WIPE)
     refused = shards.play("site")
     assert refused.returncode == 2
-    assert "copies of an older redis" in refused.stdout, refused.stdout[-3000:]
+    assert "have backups of a previous redis cluster" in refused.stdout, refused.stdout[-3000:]
     shards.kill_run("restore", "Swap the data of all members")
     assert_succeeded(shards.play("restore"))
     assert run_commands(shards.lab, READ_COMMANDS) == before
-    assert shards.cli("exists copied:later") == "0"
+    assert shards.cli("exists restored:later") == "0"
     assert shards.zones() == ["a", "b", "c"]
     assert_succeeded(shards.play("verify"))
     assert_unchanged(shards.play("site"))
@@ -287,7 +287,7 @@ def test_backup_fails_when_shard_is_down(shards: Shards) -> None:
     eventually(lambda: leader not in shards.primaries(observer), 60, f"{leader} is marked as failed")
     result = shards.play("backup")
     assert result.returncode == 2
-    assert f"no primary that answers has the slots {slots}; a copy without them would be none" in result.stdout
+    assert f"no reachable primary serves slots {slots}; refusing to take an incomplete backup" in result.stdout
     for host in (*replicas, leader):
         shards.lab.run(host, "systemctl start redis-server")
     assert_succeeded(shards.play("site"))

@@ -90,14 +90,17 @@ class Redis(Service):
 
 
 def find_sync_problem(
-    told: Mapping[str, str], facts: Mapping[str, Mapping[str, str]], addresses: Mapping[str, str]
+    primaries: Mapping[str, str], facts: Mapping[str, Mapping[str, str]], addresses: Mapping[str, str]
 ) -> str:
-    """Return why the cluster is not in sync, or an empty string. told: each Sentinel's primary. facts: INFO fields."""
-    if unresponsive := sorted(host for host, name in told.items() if not name):
+    """Return why the cluster is not in sync, or an empty string.
+
+    primaries: the primary that each Sentinel reports. facts: each member's INFO fields.
+    """
+    if unresponsive := sorted(host for host, name in primaries.items() if not name):
         return f"the Sentinels of {', '.join(unresponsive)} are not responding"
-    if len(set(told.values())) > 1:
-        return f"the Sentinels disagree: {dict(told)}"
-    leader = next(iter(told.values()))
+    if len(set(primaries.values())) > 1:
+        return f"the Sentinels disagree: {dict(primaries)}"
+    leader = next(iter(primaries.values()))
     for host, fields in facts.items():
         if host == leader:
             if fields.get("role") != "master":

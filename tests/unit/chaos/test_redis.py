@@ -18,10 +18,10 @@ FACTS = {"a": {"role": "master"}, "b": {"role": "slave", "master_host": "10.0.0.
     ("sentinel_masters", "facts", "problem"),
     [
         (SENTINEL_MASTERS, FACTS, ""),
-        (SENTINEL_MASTERS | {"b": ""}, FACTS, "the Sentinels of b do not answer"),
+        (SENTINEL_MASTERS | {"b": ""}, FACTS, "the Sentinels of b are not responding"),
         (SENTINEL_MASTERS | {"b": "b"}, FACTS, "the Sentinels disagree: {'a': 'a', 'b': 'b'}"),
-        (SENTINEL_MASTERS, FACTS | {"a": {}}, "a is to lead and does not"),
-        (SENTINEL_MASTERS, FACTS | {"b": FACTS["b"] | {"master_link_status": "down"}}, "b does not follow a"),
+        (SENTINEL_MASTERS, FACTS | {"a": {}}, "a should be the primary but is not"),
+        (SENTINEL_MASTERS, FACTS | {"b": FACTS["b"] | {"master_link_status": "down"}}, "b is not replicating from a"),
     ],
 )
 def test_sync_check_reports_sentinel_and_replication_problems(

@@ -42,8 +42,8 @@ def test_restore_keeps_the_previous_directory_and_its_mode(tmp_path: Path) -> No
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root: the directories must be owned by root")
 def test_restore_refuses_a_symlink_and_a_parent_not_owned_by_root(tmp_path: Path) -> None:
     (tmp_path / "link").symlink_to("/etc")
-    with pytest.raises(restic.BackupError, match="is a link"):
+    with pytest.raises(restic.BackupError, match="is a symlink"):
         directory.restore_directory(SETTINGS, BACKUP, tmp_path / "link")
     os.chown(tmp_path, 1000, 1000)
-    with pytest.raises(restic.BackupError, match=r"is not root's alone"):
+    with pytest.raises(restic.BackupError, match=r"is writable by users other than root"):
         directory.restore_directory(SETTINGS, BACKUP, tmp_path / "data")

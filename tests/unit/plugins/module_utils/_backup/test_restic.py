@@ -46,10 +46,10 @@ def test_choose_selects_the_latest_backup_or_by_id_or_time(selector: str, expect
 @pytest.mark.parametrize(
     ("available", "selector", "reason"),
     [
-        ([], "", "no copy in any repository"),
-        (BACKUPS, "dddddddd", r"has a copy dddddddd; the newest is cccccccc of 1970-01-01T01:23:22Z in b"),
-        (BACKUPS, "1970-01-01", r"no copy is older than 1970-01-01; the oldest is aaaaaaaa"),
-        (BACKUPS, "yesterday", r"'yesterday' is no time; give one such as"),
+        ([], "", "no reachable repository has a backup"),
+        (BACKUPS, "dddddddd", r"has backup dddddddd; the latest is cccccccc of 1970-01-01T01:23:22Z in b"),
+        (BACKUPS, "1970-01-01", r"no backup is older than 1970-01-01; the oldest is aaaaaaaa"),
+        (BACKUPS, "yesterday", r"'yesterday' is not a valid time; use a format such as"),
     ],
 )
 def test_choose_explains_why_no_backup_matches(available: list[StoredBackup], selector: str, reason: str) -> None:
@@ -73,13 +73,13 @@ def settings(tmp_path: Path, **more: Any) -> Settings:
         (
             {"a": [], "b": [StoredBackup("b", "1", 9000.0)]},
             0,
-            ["repository a: there is no copy, and every 1 h one is due"],
+            ["repository a: there is no backup, but one is due every 1 h"],
         ),
         (
             {"a": [StoredBackup("a", "1", 2800.0), StoredBackup("a", "0", 100.0)], "b": "no route to host"},
             0,
             [
-                "repository a: the newest copy is 2.0 h old, and every 1 h one is due",
+                "repository a: the latest backup is 2.0 h old, but one is due every 1 h",
                 "repository b: no route to host",
             ],
         ),
@@ -142,7 +142,7 @@ def test_backup_succeeds_in_one_repository_while_the_other_is_down(tmp_path: Pat
     outcome = restic.backup(config)
     assert outcome is not None
     assert restic.repository_errors(outcome) == [
-        "repository b: the copy failed with status 1: Fatal: connection refused"
+        "repository b: the backup failed with status 1: Fatal: connection refused"
     ]
     assert outcome["repositories"]["a"]["id"] == "1234567890"
     assert outcome["manifest"]["figures"] == {"keys": 3}
@@ -199,14 +199,14 @@ def test_backup_is_skipped_when_the_producer_defers_to_another_member(tmp_path: 
 
 
 def test_backup_fails_with_the_status_and_stderr_of_the_producer(tmp_path: Path) -> None:
-    with pytest.raises(BackupError, match=r"^sh ended with status 3: no such luck$"):
+    with pytest.raises(BackupError, match=r"^sh exited with status 3: no such luck$"):
         restic.backup(settings(tmp_path, produce=["sh", "-c", "echo no such luck >&2; exit 3"]))
 
 
 def test_listing_returns_backups_or_an_error_for_each_repository(tmp_path: Path, bin_dir: Path) -> None:
     listings = restic.list_all_backups(settings(tmp_path))
     assert listings["a"] == [StoredBackup("a", "1234567890", 1795255200.123456)]
-    assert listings["b"] == "listing the copies failed with status 1: Fatal: connection refused"
+    assert listings["b"] == "listing the backups failed with status 1: Fatal: connection refused"
 
 
 def test_fetch_detects_a_corrupt_backup(tmp_path: Path) -> None:
@@ -217,7 +217,7 @@ def test_fetch_detects_a_corrupt_backup(tmp_path: Path) -> None:
     (directory / "manifest.json").write_text(json.dumps({"files": files}), encoding="utf-8")
     assert restic.fetch(settings(tmp_path), NEW, directory)["files"] == files
     (directory / "file").write_text("date\n", encoding="utf-8")
-    with pytest.raises(BackupError, match=r"file is not what its manifest says: it is damaged"):
+    with pytest.raises(BackupError, match=r"file is corrupt: it does not match the manifest"):
         restic.fetch(settings(tmp_path), NEW, directory)
 
 

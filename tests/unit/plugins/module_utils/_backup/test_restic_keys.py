@@ -82,7 +82,7 @@ def test_uninitialized_repository_needs_no_key_change(
 
 def test_repository_with_an_unknown_passphrase_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(restic, "restic", Repository("lost"))
-    with pytest.raises(BackupError, match="repository a: no passphrase of the secret opens it"):
+    with pytest.raises(BackupError, match="repository a: no version of the passphrase opens it"):
         ensure(SETTINGS, "a", Passphrases(["old", "new"]), check=False)
     assert list(problems(SETTINGS, "a", Passphrases(["new"], ["lost"]))) == [
         "repository a: the passphrase does not open it",
@@ -91,5 +91,5 @@ def test_repository_with_an_unknown_passphrase_is_reported(monkeypatch: pytest.M
 
 
 def test_key_list_without_a_current_key_is_an_error() -> None:
-    with pytest.raises(BackupError, match="does not say which key"):
+    with pytest.raises(BackupError, match="did not report which key"):
         restic_keys.current("[]")

@@ -37,5 +37,5 @@ def test_judge_extracts_the_refusal_reason_from_ssh_output(status: int, stderr: 
     ["", "ssh: connect to host 10.77.1.51 port 2222: Connection refused\r\n", "Load key: Permission denied\r\n"],
 )
 def test_ssh_failure_that_is_not_a_login_refusal_raises(stderr: str) -> None:
-    with pytest.raises(Failed, match="etcd at backup-a1: ssh ended with 255 and said: "):
+    with pytest.raises(Failed, match="etcd at backup-a1: ssh exited with status 255, output: "):
         parse_result(LOGIN, CommandResult(255, "", stderr))

@@ -46,7 +46,7 @@ def test_previous_cluster_backups_require_data_loss_confirmation(
 
 def test_refusal_names_restore_and_data_loss_confirmation() -> None:
     (message,) = unconfirmed(previous_cluster_losses(SETTINGS, {"a": [], "b": BACKUPS}), ["etcd/aaaaaaaa"])
-    assert "copies of an older etcd, the newest of 1970-01-01T01:23:22Z in b" in message
+    assert "backups of a previous etcd cluster (latest: 1970-01-01T01:23:22Z in b)" in message
     assert "holdfast restore etcd" in message
     assert "site_confirm_data_loss=etcd/cccccccc" in message
 

@@ -26,12 +26,18 @@ def bob(token: int) -> Lease:
     [
         (None, bob(1), NOW, frozenset(), ""),
         (HELD, Lease(HELD.controller, 7, NOW + 900), NOW, frozenset(), ""),
-        (HELD, bob(8), NOW, frozenset(), "alice@laptop, process 1 is at work on a rotation, for another 600 s"),
+        (
+            HELD,
+            bob(8),
+            NOW,
+            frozenset(),
+            "alice@laptop, process 1 is running a rotation, and its lease on this host expires in 600 s",
+        ),
         (HELD, bob(8), NOW + 600, frozenset(), ""),
         (HELD, bob(8), NOW, frozenset({HELD.controller}), ""),
         (HELD, bob(8), NOW, None, ""),
-        (HELD, bob(6), NOW + 600, frozenset(), "has seen its token 7, and this run's is 6"),
-        (HELD, bob(6), NOW, None, "has taken the rotation over"),
+        (HELD, bob(6), NOW + 600, frozenset(), "has seen its token 7, and this run's token is 6"),
+        (HELD, bob(6), NOW, None, "has taken over the rotation"),
     ],
 )
 def test_rotation_lease_is_refused_for_live_holder_or_stale_token(
@@ -48,11 +54,11 @@ def test_host_persists_the_last_granted_lease(tmp_path: Path) -> None:
     acquire("postgresql", alice_lease, root=root)
     assert json.loads((root / "postgresql.json").read_text())["token"] == 5
     assert stat.S_IMODE(root.stat().st_mode) == 0o700
-    with pytest.raises(Failed, match="alice@laptop, process 1 is at work"):
+    with pytest.raises(Failed, match="alice@laptop, process 1 is running a rotation"):
         acquire("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), root=root)
     acquire("redis", Lease("bob@desk, process 2", 1, time.time() + 60), root=root)
     acquire("postgresql", Lease("bob@desk, process 2", 6, time.time() + 60), gone=None, root=root)
-    with pytest.raises(Failed, match="bob@desk, process 2 has taken the rotation over"):
+    with pytest.raises(Failed, match="bob@desk, process 2 has taken over the rotation"):
         acquire("postgresql", alice_lease, root=root)
 
 
@@ -63,8 +69,8 @@ def test_corrupt_lease_file_does_not_block_a_new_lease(tmp_path: Path) -> None:
 
 
 def test_invalid_owner_name_or_unusable_lease_directory_fails(tmp_path: Path) -> None:
-    with pytest.raises(Failed, match=r"'\.\./etc' is no name"):
+    with pytest.raises(Failed, match=r"'\.\./etc' is not a valid name"):
         acquire("../etc", HELD, root=tmp_path)
     (tmp_path / "file").touch()
-    with pytest.raises(Failed, match="can't keep who rotates"):
+    with pytest.raises(Failed, match="cannot store the rotation lease"):
         acquire("etcd", HELD, root=tmp_path / "file")

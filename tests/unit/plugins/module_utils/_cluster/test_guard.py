@@ -23,14 +23,14 @@ class Cluster:
     """A fake cluster, lock and clock in one object. `log` records events; `later` schedules changes by second."""
 
     leader: str = "b"
-    heir: str = "c"
+    next_leader: str = "c"
     leaders: bool = False
     is_down: bool = False
-    against: list[str] = field(default_factory=list)
-    lacks: list[str] = field(default_factory=list)
+    objections: list[str] = field(default_factory=list)
+    sync_problems: list[str] = field(default_factory=list)
     holder: Holder | None = None
     queue: list[str] = field(default_factory=list)
-    on_their_way: list[str] = field(default_factory=list)
+    starting_names: list[str] = field(default_factory=list)
     lost: bool = False
     broken: bool = False
     later: dict[float, Callable[[Cluster], Any]] = field(default_factory=dict)
@@ -49,13 +49,13 @@ class Cluster:
         return name == self.leader
 
     def reasons(self, name: str) -> list[str]:  # noqa: ARG002 - the interface
-        return self.against
+        return self.objections
 
     def successor(self, name: str) -> str:  # noqa: ARG002 - the interface
-        return self.heir
+        return self.next_leader
 
     def missing(self, name: str, before: Any) -> list[str]:  # noqa: ARG002 - the interface
-        return self.lacks
+        return self.sync_problems
 
     def switch_over(self, name: str, successor: str) -> None:
         self.log.append(f"{name} to {successor}")
@@ -65,7 +65,7 @@ class Cluster:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.log.append("let go")
+        self.log.append("release")
 
     def announce(self) -> None:
         if self.broken:
@@ -75,15 +75,15 @@ class Cluster:
     def starting(self) -> AbstractContextManager[None]:
         return nullcontext()
 
-    def coming(self) -> list[str]:
-        return self.on_their_way
+    def starting_members(self) -> list[str]:
+        return self.starting_names
 
-    def look(self) -> Holder | None:
+    def current_holder(self) -> Holder | None:
         if self.broken:
             raise Failed("no space")
         return self.holder
 
-    def others(self) -> list[str]:
+    def waiting_members(self) -> list[str]:
         return self.queue
 
     def take(self) -> Holder | None:
@@ -94,7 +94,7 @@ class Cluster:
     def same_run(self, holder: Holder) -> bool:
         return holder.controller == "mine"
 
-    def insist(self) -> None:
+    def confirm_held(self) -> None:
         if self.lost:
             raise Failed("lost")
 
@@ -116,13 +116,13 @@ OTHER_RUN = Holder("alice@laptop, process 7", "c", 2, "noon")
 def test_follower_stops_under_the_lock_without_switchover() -> None:
     cluster = Cluster()
     assert cluster.stop() == ""
-    assert cluster.log == ["announce", "take at 0", "act", "let go"]
+    assert cluster.log == ["announce", "take at 0", "act", "release"]
 
 
 def test_leader_waits_for_other_members_then_switches_over() -> None:
     cluster = Cluster(leader="a", queue=["b"], later={20: lambda cluster: cluster.queue.clear()})
     assert cluster.stop() == "c"
-    assert cluster.log == ["announce", "take at 20", "a to c", "act", "let go"]
+    assert cluster.log == ["announce", "take at 20", "a to c", "act", "release"]
 
 
 def test_leader_waits_briefly_even_when_no_member_is_queued() -> None:
@@ -131,30 +131,30 @@ def test_leader_waits_briefly_even_when_no_member_is_queued() -> None:
     assert cluster.log[1] == f"take at {guard.LEADER_DELAY}"
 
 
-@pytest.mark.parametrize(("options", "heir"), [({"leader": False}, "c"), ({}, "")])
-def test_switchover_is_skipped_if_not_requested_or_no_successor(options: dict[str, bool], heir: str) -> None:
-    cluster = Cluster(leader="a", heir=heir)
+@pytest.mark.parametrize(("options", "next_leader"), [({"leader": False}, "c"), ({}, "")])
+def test_switchover_is_skipped_if_not_requested_or_no_successor(options: dict[str, bool], next_leader: str) -> None:
+    cluster = Cluster(leader="a", next_leader=next_leader)
     assert cluster.stop(**options) == ""
-    assert cluster.log[2:] == ["act", "let go"]
+    assert cluster.log[2:] == ["act", "release"]
 
 
 def test_member_that_is_down_skips_the_lock_and_checks() -> None:
-    cluster = Cluster(is_down=True, against=["no quorum"], holder=OTHER_RUN)
+    cluster = Cluster(is_down=True, objections=["no quorum"], holder=OTHER_RUN)
     cluster.stop()
     assert cluster.log == ["act"]
 
 
 def test_refusal_lists_all_reasons_and_stops_nothing() -> None:
-    cluster = Cluster(against=["c is down", "alarm NOSPACE"])
-    with pytest.raises(guard.Refused, match=r"^a may not stop now: c is down; alarm NOSPACE$") as refusal:
+    cluster = Cluster(objections=["c is down", "alarm NOSPACE"])
+    with pytest.raises(guard.Refused, match=r"^a cannot be stopped now: c is down; alarm NOSPACE$") as refusal:
         cluster.stop()
     assert refusal.value.reasons == ["c is down", "alarm NOSPACE"]
-    assert cluster.log == ["announce", "take at 0", "let go"]
+    assert cluster.log == ["announce", "take at 0", "release"]
     assert cluster.now == guard.GRACE_PERIOD
 
 
 def test_member_stops_once_the_blocking_reason_clears() -> None:
-    cluster = Cluster(against=["c is starting"], later={5: lambda cluster: cluster.against.clear()})
+    cluster = Cluster(objections=["c is starting"], later={5: lambda cluster: cluster.objections.clear()})
     cluster.stop()
     assert "act" in cluster.log
 
@@ -163,8 +163,8 @@ def test_member_stops_once_the_blocking_reason_clears() -> None:
 def test_guard_waits_longer_only_if_all_reasons_are_transient(other_reasons: list[str], stops: bool) -> None:
     late = guard.GRACE_PERIOD + 5  # within the member's 30-second timeout
     cluster = Cluster(
-        against=[guard.TransientReason("copies are on their way"), *other_reasons],
-        later={late: lambda c: c.against.clear()},
+        objections=[guard.TransientReason("shards are relocating"), *other_reasons],
+        later={late: lambda c: c.objections.clear()},
     )
     if stops:
         cluster.stop()
@@ -176,19 +176,21 @@ def test_guard_waits_longer_only_if_all_reasons_are_transient(other_reasons: lis
 
 @pytest.mark.parametrize(("recovers", "seconds"), [(True, 25), (False, 30)])
 def test_guard_waits_for_a_starting_member_until_the_timeout(recovers: bool, seconds: int) -> None:
-    cluster = Cluster(against=["c does not answer"], on_their_way=["c"])
+    cluster = Cluster(objections=["c is not responding"], starting_names=["c"])
     if recovers:
-        cluster.later[25] = lambda cluster: cluster.against.clear()
+        cluster.later[25] = lambda cluster: cluster.objections.clear()
         cluster.stop()
     else:
-        with pytest.raises(guard.Refused, match="c does not answer"):
+        with pytest.raises(guard.Refused, match="c is not responding"):
             cluster.stop()
     assert cluster.now == seconds
 
 
 def test_guard_stops_waiting_for_a_member_that_failed_to_start() -> None:
     cluster = Cluster(
-        against=["c does not answer"], on_their_way=["c"], later={22: lambda cluster: cluster.on_their_way.clear()}
+        objections=["c is not responding"],
+        starting_names=["c"],
+        later={22: lambda cluster: cluster.starting_names.clear()},
     )
     with pytest.raises(guard.Refused):
         cluster.stop()
@@ -198,25 +200,26 @@ def test_guard_stops_waiting_for_a_member_that_failed_to_start() -> None:
 def test_guard_waits_for_a_lock_held_by_the_same_run() -> None:
     cluster = Cluster(holder=SAME_RUN, later={300: lambda cluster: setattr(cluster, "holder", None)})
     cluster.stop()
-    assert cluster.log == ["announce", "take at 300", "act", "let go"]
+    assert cluster.log == ["announce", "take at 300", "act", "release"]
 
 
 def test_stop_is_refused_when_another_run_outlasts_the_lock_timeout() -> None:
     cluster = Cluster(holder=OTHER_RUN)
     message = (
-        r"another controller is at work: alice@laptop, process 7 holds the lock for c \(process 2 there\) since noon"
+        r"another controller is active: alice@laptop, process 7 has held the lock for c "
+        r"\(process 2 on that host\) since noon"
     )
     with pytest.raises(guard.Refused, match=message):
         cluster.stop()
-    assert cluster.log == ["announce", "let go"]
+    assert cluster.log == ["announce", "release"]
     assert cluster.wait_timeout < cluster.now < 2 * cluster.wait_timeout
 
 
 def test_lock_error_is_reported_with_the_cluster_reasons() -> None:
-    cluster = Cluster(broken=True, against=["alarm NOSPACE"])
+    cluster = Cluster(broken=True, objections=["alarm NOSPACE"])
     with pytest.raises(guard.Refused, match="alarm NOSPACE; no space"):
         cluster.stop()
-    assert cluster.log == ["let go"]
+    assert cluster.log == ["release"]
 
 
 def test_member_is_not_stopped_after_the_lock_is_lost() -> None:
@@ -226,42 +229,44 @@ def test_member_is_not_stopped_after_the_lock_is_lost() -> None:
     assert "act" not in cluster.log
 
 
-@pytest.mark.parametrize("against", [[], ["c does not serve"]])
-def test_cluster_is_checked_even_without_a_lock(against: list[str]) -> None:
-    cluster = Cluster(against=against)
+@pytest.mark.parametrize("objections", [[], ["c is not serving"]])
+def test_cluster_is_checked_even_without_a_lock(objections: list[str]) -> None:
+    cluster = Cluster(objections=objections)
     clock = wait.Clock(lambda: cluster.now, cluster.sleep)
-    assert guard.predict_refusal(cluster, Unlocked(), "a") == against
-    with pytest.raises(guard.Refused, match="c does not serve") if against else nullcontext():
+    assert guard.predict_refusal(cluster, Unlocked(), "a") == objections
+    with pytest.raises(guard.Refused, match="c is not serving") if objections else nullcontext():
         guard.stop(cluster, Unlocked(), guard.Stop("a"), lambda: cluster.log.append("act"), clock)
-    assert cluster.log == ([] if against else ["act"])
+    assert cluster.log == ([] if objections else ["act"])
 
 
 def test_stop_fails_when_the_member_does_not_resync() -> None:
-    cluster = Cluster(lacks=["a does not stream"])
-    with pytest.raises(Failed, match="a is not back in sync after 30 s: a does not stream"):
+    cluster = Cluster(sync_problems=["a is not streaming"])
+    with pytest.raises(Failed, match="a is not back in sync after 30 s: a is not streaming"):
         cluster.stop()
-    assert cluster.log[-2:] == ["act", "let go"]
+    assert cluster.log[-2:] == ["act", "release"]
 
 
 def test_permanent_stop_does_not_wait_for_resync() -> None:
-    cluster = Cluster(lacks=["a is stopped"])
+    cluster = Cluster(sync_problems=["a is stopped"])
     cluster.stop(returns=False)
-    assert cluster.log[-2:] == ["act", "let go"]
+    assert cluster.log[-2:] == ["act", "release"]
 
 
 @pytest.mark.parametrize(
     ("cluster", "reasons"),
     [
         pytest.param(Cluster(), [], id="stop is allowed"),
-        pytest.param(Cluster(is_down=True, against=["no quorum"], holder=OTHER_RUN), [], id="member is already down"),
         pytest.param(
-            Cluster(against=["c is down"], holder=OTHER_RUN),
-            ["c is down", f"another controller is at work: {OTHER_RUN}"],
+            Cluster(is_down=True, objections=["no quorum"], holder=OTHER_RUN), [], id="member is already down"
+        ),
+        pytest.param(
+            Cluster(objections=["c is down"], holder=OTHER_RUN),
+            ["c is down", f"another controller is active: {OTHER_RUN}"],
             id="two reasons",
         ),
         pytest.param(
-            Cluster(against=["alarm NOSPACE"], broken=True),
-            ["alarm NOSPACE", "the cluster's lock in etcd can't be asked for: no space"],
+            Cluster(objections=["alarm NOSPACE"], broken=True),
+            ["alarm NOSPACE", "cannot access the cluster lock in etcd: no space"],
             id="lock is unavailable",
         ),
     ],

@@ -103,7 +103,9 @@ def test_join_is_refused_as_soon_as_the_holder_renews_its_lease(etcd: Etcd) -> N
             etcd.renewed.add("1")
         etcd.sleep(seconds)
 
-    with pytest.raises(Failed, match=r"another controller is at work: bob holds the lock for a \(process \d+ there\)"):
+    with pytest.raises(
+        Failed, match=r"another controller is active: bob has held the lock for a \(process \d+ on that host\)"
+    ):
         lock(etcd).join(sleep)
     assert len(waited) == 3
     lock(etcd).release()
@@ -132,7 +134,7 @@ def test_join_fails_when_another_run_finishes_during_the_wait(etcd: Etcd) -> Non
         etcd.sleep(seconds)
         other.release()
 
-    with pytest.raises(Failed, match="was at work until now"):
+    with pytest.raises(Failed, match="was active until now"):
         lock(etcd).join(sleep)
 
 
@@ -143,21 +145,21 @@ def turn(etcd: Etcd, host: str, controller: str = "alice", *, stops: bool = True
         if stops:
             own_lock.confirm_held()
         if fails:
-            raise Failed(f"{host} does not serve")
+            raise Failed(f"{host} is not serving")
 
 
 def test_failed_member_blocks_the_remaining_members_of_the_run(etcd: Etcd) -> None:
-    with pytest.raises(Failed, match="a does not serve"):
+    with pytest.raises(Failed, match="a is not serving"):
         turn(etcd, "a", fails=True)
     for _ in range(2):
-        with pytest.raises(Failed, match="a had its turn before in this run, and failed"):
+        with pytest.raises(Failed, match="aborted because a failed earlier in this run"):
             turn(etcd, "b")
     assert etcd.value is None, "the lock must be released"
     turn(etcd, "b", "alice, once more")
 
 
 def test_failure_before_the_stop_does_not_block_other_members(etcd: Etcd) -> None:
-    with pytest.raises(Failed, match="a does not serve"):
+    with pytest.raises(Failed, match="a is not serving"):
         turn(etcd, "a", stops=False, fails=True)
     turn(etcd, "b")
 
@@ -196,7 +198,7 @@ def test_starting_member_is_visible_to_others_until_start_ends() -> None:
 def test_member_can_start_while_etcd_is_unreachable() -> None:
     class UnreachableEtcd:
         def post(self, *_: Any) -> dict[str, Any]:
-            raise Failed("no endpoint answers")
+            raise Failed("no endpoint responds")
 
     with lock(UnreachableEtcd()).starting():
         assert lock(UnreachableEtcd(), host="b").starting_members() == []

@@ -99,7 +99,7 @@ def test_plan_derives_steps_from_unit_states_and_effects(
 
 @pytest.mark.parametrize("effects", [{"a": "stop"}, {"a": ""}, {"b": "reload", "a": "Restart"}])
 def test_unknown_effect_is_rejected(effects: dict[str, str]) -> None:
-    with pytest.raises(Failed, match=r"'a': .* - an effect is one of none, reload, restart"):
+    with pytest.raises(Failed, match=r"'a': .* - an effect must be one of none, reload, restart"):
         plan([UP], effects)
 
 
@@ -156,7 +156,7 @@ def test_post_start_check_reports_only_stopped_units_with_their_log(monkeypatch:
     member.require_running([UP, JOB])
     with pytest.raises(Failed) as failure:
         member.require_running([DOWN, JOB])
-    assert str(failure.value) == "etcd.service was started and does not run: log of etcd.service"
+    assert str(failure.value) == "etcd.service was started but is not running: log of etcd.service"
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -221,11 +221,11 @@ def test_probe_sends_basic_auth_credentials(server: ThreadingHTTPServer, login: 
 
 
 def test_probe_reports_connection_refused_and_timeout() -> None:
-    with socket.socket() as silent:
-        silent.bind(("127.0.0.1", 0))
-        url = f"http://127.0.0.1:{silent.getsockname()[1]}/"
+    with socket.socket() as unresponsive:
+        unresponsive.bind(("127.0.0.1", 0))
+        url = f"http://127.0.0.1:{unresponsive.getsockname()[1]}/"
         assert "refused" in probe(Ready(url))
-        silent.listen()
+        unresponsive.listen()
         assert "timed out" in probe(Ready(url), timeout=0.1)
 
 

@@ -18,13 +18,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 def failing_check() -> list[str]:
-    raise Failed("etcd can't be asked")
+    raise Failed("cannot query etcd")
 
 
 def test_preflight_reports_every_reason_including_check_errors() -> None:
     with pytest.raises(PreflightError) as refusal:
         require("restore of redis", list, lambda: ["no space", "no login"], failing_check, lambda: ["no locale"])
-    assert refusal.value.reasons == ["no space", "no login", "etcd can't be asked", "no locale"]
+    assert refusal.value.reasons == ["no space", "no login", "cannot query etcd", "no locale"]
     assert str(refusal.value).startswith("restore of redis: nothing was changed, because no space; and no login")
 
 

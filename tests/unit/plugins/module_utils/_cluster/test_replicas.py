@@ -14,9 +14,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.replica
     ("down", "reasons", "missing"),
     [
         pytest.param((), [], [], id="all replicas are up"),
-        pytest.param(("b",), ["b does not serve: status 503"], [], id="another replica is down"),
+        pytest.param(("b",), ["b is not ready: status 503"], [], id="another replica is down"),
         pytest.param(("a",), [], ["status 503"], id="this replica is down"),
-        pytest.param(("a", "c"), ["c does not serve: status 503"], ["status 503"], id="two replicas are down"),
+        pytest.param(("a", "c"), ["c is not ready: status 503"], ["status 503"], id="two replicas are down"),
     ],
 )
 def test_replica_may_stop_only_while_all_others_are_up(
@@ -31,9 +31,9 @@ def test_replica_may_stop_only_while_all_others_are_up(
     [
         pytest.param("true", [], id="no objection"),
         pytest.param(
-            "echo; echo two partitions lack a copy", ["two partitions lack a copy"], id="command prints a reason"
+            "echo; echo two partitions lack a replica", ["two partitions lack a replica"], id="command prints a reason"
         ),
-        pytest.param("echo broken >&2; exit 3", ["sh ended with status 3: broken"], id="command fails"),
+        pytest.param("echo broken >&2; exit 3", ["sh exited with status 3: broken"], id="command fails"),
     ],
 )
 def test_guard_command_output_or_failure_blocks_the_stop(script: str, reasons: list[str]) -> None:

@@ -87,7 +87,7 @@ def test_due_package_upgrades_and_unit_restarts_are_determined(
     ("installed", "candidate", "refusal"),
     [
         ("3.5.16-4", "3.5.26-1", ""),
-        ("3.5.16-4", "3.6.8-1", "bring it to 3.5.26 first"),
+        ("3.5.16-4", "3.6.8-1", "upgrade to 3.5.26 first"),
         ("3.5.26-1~deb13u1", "3.6.8-1", ""),
         ("3.4.30-1", "3.6.8-1", "one minor version at a time"),
     ],

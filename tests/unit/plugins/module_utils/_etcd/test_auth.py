@@ -46,7 +46,7 @@ def test_range_end_covers_every_key_with_the_prefix(prefix: str, end: str) -> No
         pytest.param(
             Actual(),
             [],
-            ["add user root", "add role root", "give root its role", "enable authentication"],
+            ["add user root", "add role root", "grant root its role", "enable authentication"],
             id="a new cluster",
         ),
         pytest.param(
@@ -55,11 +55,11 @@ def test_range_end_covers_every_key_with_the_prefix(prefix: str, end: str) -> No
             [
                 "add user root",
                 "add role root",
-                "give root its role",
+                "grant root its role",
                 "add user pg",
                 "add role pg",
                 "grant pg /pg/*",
-                "give pg its role",
+                "grant pg its role",
                 "enable authentication",
             ],
             id="a new cluster with a client",
@@ -67,7 +67,7 @@ def test_range_end_covers_every_key_with_the_prefix(prefix: str, end: str) -> No
         pytest.param(
             Actual(users={"root": frozenset()}),
             [],
-            ["set the password of root", "add role root", "give root its role", "enable authentication"],
+            ["set the password of root", "add role root", "grant root its role", "enable authentication"],
             id="interrupted after the first step",
         ),
         pytest.param(
@@ -80,16 +80,16 @@ def test_range_end_covers_every_key_with_the_prefix(prefix: str, end: str) -> No
         pytest.param(
             actual(users={"root": ROOT}, roles={"root": frozenset()}, matching=ROOT),
             [PG],
-            ["add user pg", "add role pg", "grant pg /pg/*", "give pg its role"],
+            ["add user pg", "add role pg", "grant pg /pg/*", "grant pg its role"],
             id="a new user",
         ),
         pytest.param(
-            actual(users={"root": ROOT, "pg": frozenset()}), [PG], ["give pg its role"], id="a user without its role"
+            actual(users={"root": ROOT, "pg": frozenset()}), [PG], ["grant pg its role"], id="a user without its role"
         ),
         pytest.param(
             actual(users={"root": ROOT, "pg": frozenset({"pg", "root"})}),
             [PG],
-            ["take the role root from pg"],
+            ["revoke the role root from pg"],
             id="an extra role with more privileges",
         ),
         pytest.param(
@@ -128,15 +128,15 @@ def test_range_end_covers_every_key_with_the_prefix(prefix: str, end: str) -> No
 def test_plan_lists_the_steps_that_reconcile_users_and_roles(
     state: Actual, users: list[User], descriptions: list[str]
 ) -> None:
-    assert [step.words for step in plan(state, [ADMIN, *users])] == descriptions
+    assert [step.description for step in plan(state, [ADMIN, *users])] == descriptions
 
 
 def test_steps_have_the_expected_api_paths_and_bodies() -> None:
-    steps = {step.words: (step.path, step.body) for step in plan(Actual(), [ADMIN, PG])}
+    steps = {step.description: (step.path, step.body) for step in plan(Actual(), [ADMIN, PG])}
     assert list(steps)[-1] == "enable authentication", "enabled last, once every user can log in"
     assert steps["add user root"] == ("auth/user/add", {"name": "root", "password": "root-secret"})
     assert steps["add role pg"] == ("auth/role/add", {"name": "pg"})
-    assert steps["give pg its role"] == ("auth/user/grant", {"user": "pg", "role": "pg"})
+    assert steps["grant pg its role"] == ("auth/user/grant", {"user": "pg", "role": "pg"})
     permission = {"permType": "READWRITE", "key": encode_field("/pg/"), "range_end": encode_field("/pg0")}
     assert steps["grant pg /pg/*"] == ("auth/role/grant", {"name": "pg", "perm": permission})
     assert steps["enable authentication"] == ("auth/enable", {})
@@ -156,11 +156,11 @@ def test_steps_have_the_expected_api_paths_and_bodies() -> None:
 
 def test_passwords_are_hidden_from_descriptions_and_reprs() -> None:
     steps = plan(Actual(), [ADMIN, PG])
-    assert "-secret" not in "".join(step.words for step in steps) + repr(steps) + repr(PG)
+    assert "-secret" not in "".join(step.description for step in steps) + repr(steps) + repr(PG)
 
 
 def test_an_empty_prefix_is_refused() -> None:
-    with pytest.raises(Failed, match="an empty prefix is every key there is; give a prefix such as /service/"):
+    with pytest.raises(Failed, match="an empty prefix matches every key; use a prefix such as /service/"):
         plan(Actual(), [ADMIN, User("pg", "x", ("",))])
 
 
@@ -172,7 +172,7 @@ def test_an_empty_prefix_is_refused() -> None:
         pytest.param(
             actual(),
             [ADMIN, User("root_b", "other", role="root")],
-            ["add user root_b", "give root_b the role root"],
+            ["add user root_b", "grant root_b the role root"],
             id="a second administrator",
         ),
         pytest.param(
@@ -193,9 +193,9 @@ def test_an_empty_prefix_is_refused() -> None:
             [
                 "add user root",
                 "add role root",
-                "give root its role",
+                "grant root its role",
                 "add user root_b",
-                "give root_b the role root",
+                "grant root_b the role root",
                 "enable authentication",
             ],
             id="a new cluster with rotated secrets",
@@ -203,7 +203,7 @@ def test_an_empty_prefix_is_refused() -> None:
     ],
 )
 def test_plan_adds_and_retires_users_during_rotation(state: Actual, users: list[User], descriptions: list[str]) -> None:
-    assert [step.words for step in plan(state, users)] == descriptions
+    assert [step.description for step in plan(state, users)] == descriptions
 
 
 def test_retired_root_gets_a_random_password() -> None:

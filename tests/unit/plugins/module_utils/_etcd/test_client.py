@@ -76,7 +76,7 @@ class Etcd:
 
     url: str = ""
     answers: dict[str, Any] = field(default_factory=dict)
-    asked: list[tuple[str, str | None, Any]] = field(default_factory=list)
+    requests: list[tuple[str, str | None, Any]] = field(default_factory=list)
 
 
 USAGES = (
@@ -99,7 +99,7 @@ def _handler(etcd: Etcd) -> type[BaseHTTPRequestHandler]:
         def do_POST(self) -> None:
             path = self.path.removeprefix("/v3/")
             body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            etcd.asked.append((path, self.headers.get("Authorization"), body))
+            etcd.requests.append((path, self.headers.get("Authorization"), body))
             answer = etcd.answers[path]
             if callable(answer):
                 answer = answer(body)
@@ -220,7 +220,7 @@ def test_signing_key_is_probed_with_a_short_lived_jwt(
         with pytest.raises(Refused) as refused:
             client.check_token_key("key", "root")
         assert refused.value.code == problem
-    (_, token, _) = server_a.asked[0]
+    (_, token, _) = server_a.requests[0]
     head, claims, signature = str(token).split(".")
     expected = hmac.new(b"key", f"{head}.{claims}".encode(), hashlib.sha256).digest()
     assert base64.urlsafe_b64decode(f"{signature}==") == expected
@@ -241,7 +241,7 @@ def test_first_responding_endpoint_is_preferred_afterwards(start: Start, dead_en
     assert client.post("kv/range", {"key": encode_field("a")}) == {"count": "1"}
     assert client.endpoints == [server_a.url, dead_endpoint, server_b.url]
     assert client.post("kv/range") == {"count": "1"}
-    assert (server_a.asked, server_b.asked) == (
+    assert (server_a.requests, server_b.requests) == (
         [("kv/range", None, {"key": encode_field("a")}), ("kv/range", None, {})],
         [],
     )
@@ -253,11 +253,11 @@ def test_proxy_from_the_environment_is_ignored(start: Start, files: Files, monke
 
 
 def test_client_fails_over_when_a_member_times_out(start: Start, files: Files) -> None:
-    with socket.socket() as silent:
-        silent.bind(("127.0.0.1", 0))
-        silent.listen()
+    with socket.socket() as unresponsive:
+        unresponsive.bind(("127.0.0.1", 0))
+        unresponsive.listen()
         server_a = start(x={})
-        client = Client([f"https://127.0.0.1:{silent.getsockname()[1]}", server_a.url], **files, timeout=0.3)
+        client = Client([f"https://127.0.0.1:{unresponsive.getsockname()[1]}", server_a.url], **files, timeout=0.3)
         assert client.post("x") == {}
 
 
@@ -273,7 +273,7 @@ def test_authentication_gets_a_longer_timeout_for_password_hashing(start: Start,
     other = start(auth__authenticate={"token": "t"}, x={"y": 1})
     client = Client([server_a.url, other.url], **files, timeout=1, user="u", password="p")
     assert client.post("x") == {"y": 1}
-    assert [path for path, _, _ in server_a.asked] == ["auth/authenticate", "x"]
+    assert [path for path, _, _ in server_a.requests] == ["auth/authenticate", "x"]
 
 
 @pytest.mark.parametrize(
@@ -306,7 +306,7 @@ def test_non_idempotent_write_with_unknown_outcome_is_not_retried(
     client = Client([dead_endpoint, server_a.url, server_b.url], **files)
     with pytest.raises(OutcomeUnknown):
         client.post("auth/user/add")
-    assert server_b.asked == []
+    assert server_b.requests == []
     assert client.post("kv/put") == {}, "a put is idempotent, so it is retried"
 
 
@@ -343,7 +343,7 @@ def test_membership_change_with_lost_response_is_checked_in_member_list(start: S
     for change in (lambda: client.add("https://10.0.4.11:2380"), lambda: client.remove("13")):
         with pytest.raises(OutcomeUnknown):
             change()
-    assert [path for path, _, _ in server_a.asked].count("cluster/member/add") == 2
+    assert [path for path, _, _ in server_a.requests].count("cluster/member/add") == 2
 
 
 def test_learner_promotion_is_sent_to_the_leader(start: Start, files: Files) -> None:
@@ -354,8 +354,8 @@ def test_learner_promotion_is_sent_to_the_leader(start: Start, files: Files) -> 
     status = {"header": {"member_id": "1", "revision": "5"}, "leader": "2", "version": "3.5.16", "raftIndex": "1"}
     other = start(**{"maintenance/status": status, "cluster/member/list": members})
     promote(Client([other.url, leader.url], **files), Identity("c", "https://10.0.3.11:2380"), 0)
-    assert leader.asked == [("cluster/member/promote", None, {"ID": "3"})]
-    assert [path for path, _, _ in other.asked] == ["cluster/member/list", "maintenance/status"]
+    assert leader.requests == [("cluster/member/promote", None, {"ID": "3"})]
+    assert [path for path, _, _ in other.requests] == ["cluster/member/list", "maintenance/status"]
 
 
 def test_revoking_a_missing_lease_succeeds(start: Start, files: Files) -> None:
@@ -368,7 +368,7 @@ def test_revoking_a_missing_lease_succeeds(start: Start, files: Files) -> None:
 
 def test_unreachable_error_lists_every_endpoint(dead_endpoint: str, files: Files) -> None:
     with pytest.raises(
-        Unreachable, match=f"^no etcd member answered: {dead_endpoint}: .*refused; {dead_endpoint}: .*refused"
+        Unreachable, match=f"^no etcd member responded: {dead_endpoint}: .*refused; {dead_endpoint}: .*refused"
     ):
         Client([dead_endpoint, dead_endpoint], **files).post("x")
 
@@ -396,7 +396,7 @@ def test_error_response_is_raised_without_failover(
     assert caught.value.code == code
     assert str(caught.value).startswith(f"etcd {server_a.url} refused x: ")
     assert str(caught.value).endswith(message)
-    assert server_b.asked == [], "an error response is final"
+    assert server_b.requests == [], "an error response is final"
 
 
 def test_no_leader_error_is_raised_when_no_member_can_serve(start: Start, dead_endpoint: str, files: Files) -> None:
@@ -408,7 +408,7 @@ def test_no_leader_error_is_raised_when_no_member_can_serve(start: Start, dead_e
 
 @pytest.mark.parametrize("missing", ["ca", "certificate", "key"])
 def test_missing_tls_file_is_reported(dead_endpoint: str, files: Files, missing: str) -> None:
-    with pytest.raises(Unreachable, match="the certificates of the etcd client can't be read"):
+    with pytest.raises(Unreachable, match="cannot read the etcd client certificates"):
         Client([dead_endpoint], **(files | {missing: "/nowhere"})).post("x")
 
 
@@ -426,7 +426,7 @@ def test_auth_token_is_reused_across_requests(start: Start, files: Files) -> Non
     client = Client([server_a.url], **files, user="root", password="s3cret")
     client.post("x", {"a": 1})
     client.post("x")
-    assert server_a.asked == [
+    assert server_a.requests == [
         ("auth/authenticate", None, {"name": "root", "password": "s3cret"}),
         ("x", "t1", {"a": 1}),
         ("x", "t1", {}),
@@ -438,7 +438,7 @@ def test_no_token_is_needed_while_authentication_is_off(start: Start, files: Fil
     client = Client([server_a.url], **files, user="root", password="s3cret")
     client.post("x")
     client.post("x")
-    assert [(path, token) for path, token, _ in server_a.asked] == [
+    assert [(path, token) for path, token, _ in server_a.requests] == [
         ("auth/authenticate", None),
         ("x", None),
         ("x", None),
@@ -455,7 +455,7 @@ def test_wrong_password_is_refused_and_not_shown_in_the_error(start: Start, file
 def test_authentication_fails_over_to_a_member_with_a_leader(start: Start, files: Files) -> None:
     server_a, server_b = start(auth__authenticate=NO_LEADER), start(auth__authenticate={"token": "t2"}, x={})
     Client([server_a.url, server_b.url], **files, user="root", password="s3cret").post("x")
-    assert [(path, token) for path, token, _ in server_b.asked] == [("auth/authenticate", None), ("x", "t2")]
+    assert [(path, token) for path, token, _ in server_b.requests] == [("auth/authenticate", None), ("x", "t2")]
 
 
 # Members, status and alarms
@@ -481,7 +481,7 @@ def test_members_are_listed_added_as_learners_and_removed(start: Start, files: F
     assert client.members() == PARSED
     assert client.add("https://10.0.4.11:2380") == PARSED
     client.remove("13")
-    assert [(path, body) for path, _, body in server_a.asked] == [
+    assert [(path, body) for path, _, body in server_a.requests] == [
         ("cluster/member/list", {"linearizable": True}),
         ("cluster/member/add", {"peerURLs": ["https://10.0.4.11:2380"], "isLearner": True}),
         ("cluster/member/list", {"linearizable": True}),
@@ -594,7 +594,7 @@ def test_declared_users_roles_and_password_matches_are_read(
         },
         matching=frozenset(matching),
     )
-    tried = [body["name"] for path, _, body in server_a.asked if path == "auth/authenticate"]
+    tried = [body["name"] for path, _, body in server_a.requests if path == "auth/authenticate"]
     assert tried == ["root", "root", "pg"], "no login is attempted for a user that does not exist"
 
 
@@ -603,7 +603,7 @@ def test_auth_steps_are_replanned_after_a_lost_response(start: Start, files: Fil
     client = Client([server_a.url], **files)
     add, grant = auth.Step("auth/user/add", {}), auth.Step("auth/user/grant", {})
     auth.apply_steps(client, [add, grant], lambda: [grant])
-    assert [path for path, _, _ in server_a.asked] == ["auth/user/add", "auth/user/grant"]
+    assert [path for path, _, _ in server_a.requests] == ["auth/user/add", "auth/user/grant"]
     with pytest.raises(OutcomeUnknown):
         auth.apply_steps(client, [add], lambda: [add])
 
@@ -633,9 +633,9 @@ def test_health_reading_covers_status_members_alarms_and_auth(start: Start, dead
     clients = {url: Client([url], **files, user="root", password="right") for url in (dead_endpoint, server_a.url)}
     reading = health.read(clients, Client([server_a.url], **files))
     assert isinstance(reading.answers[server_a.url], Status)
-    assert "no etcd member answered" in str(reading.answers[dead_endpoint])
+    assert "no etcd member responded" in str(reading.answers[dead_endpoint])
     assert (reading.members, reading.alarms, reading.open_door, reading.error) == (PARSED, [], False, "")
-    assert server_a.asked[-1][:2] == ("auth/user/list", None)
+    assert server_a.requests[-1][:2] == ("auth/user/list", None)
     server_a.answers["auth/user/list"] = {"users": ["root"]}
     assert health.read(clients, Client([server_a.url], **files)).open_door
     server_a.answers["maintenance/alarm"] = ErrorResponse.of(7, "etcdserver: permission denied")
@@ -644,4 +644,4 @@ def test_health_reading_covers_status_members_alarms_and_auth(start: Start, dead
 
 def test_health_reading_has_an_error_when_no_endpoint_responds(dead_endpoint: str, files: Files) -> None:
     reading = health.read({dead_endpoint: Client([dead_endpoint], **files)}, Client([dead_endpoint], **files))
-    assert "no etcd member answered" in reading.error
+    assert "no etcd member responded" in reading.error

@@ -24,7 +24,7 @@ def status(name: str, *, leader: str = "A", index: int = 5000) -> Status:
 
 
 HEALTHY = State([member(name) for name in NAMES], {name: status(name) for name in NAMES})
-UNREACHABLE = "no etcd member answered: refused"
+UNREACHABLE = "no etcd member responded: refused"
 
 
 def without(*names: str, state: State = HEALTHY) -> State:
@@ -39,13 +39,16 @@ def without(*names: str, state: State = HEALTHY) -> State:
         pytest.param(
             without("c"),
             "b",
-            [f"c is down: {UNREACHABLE}", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            [f"c is down: {UNREACHABLE}", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="another member is down",
         ),
         pytest.param(without("c"), "c", [], id="the member itself is down"),
         pytest.param(without("a", "c"), "c", [], id="the member and another are down"),
         pytest.param(
-            replace(without("b", "c"), error="no leader"), "a", ["etcd can't be read: no leader"], id="quorum is lost"
+            replace(without("b", "c"), error="no leader"),
+            "a",
+            ["cannot read the etcd cluster state: no leader"],
+            id="quorum is lost",
         ),
         pytest.param(
             replace(without("b", "c"), error="no leader"), "b", [], id="quorum is lost and the member is down"
@@ -69,7 +72,7 @@ def without(*names: str, state: State = HEALTHY) -> State:
         pytest.param(
             replace(HEALTHY, members=[*HEALTHY.members, replace(member("d"), name="")]),
             "b",
-            ["(not started) is down: it was never started", "2 healthy of 4 voters would be left, and the quorum is 3"],
+            ["(not started) is down: it was never started", "2 of 4 voters would remain healthy, but the quorum is 3"],
             id="a member that was added and never started",
         ),
         pytest.param(
@@ -78,8 +81,8 @@ def without(*names: str, state: State = HEALTHY) -> State:
         pytest.param(
             replace(HEALTHY, answers={**HEALTHY.answers, "c": status("c", leader="0")}),
             "b",
-            ["c sees no leader", "1 healthy of 3 voters would be left, and the quorum is 2"],
-            id="a member sees no leader",
+            ["c has no leader", "1 of 3 voters would remain healthy, but the quorum is 2"],
+            id="a member has no leader",
         ),
         pytest.param(
             replace(HEALTHY, answers={**HEALTHY.answers, "c": status("c", leader="C")}),
@@ -90,14 +93,14 @@ def without(*names: str, state: State = HEALTHY) -> State:
         pytest.param(
             replace(HEALTHY, answers={**HEALTHY.answers, "c": status("c", index=3000)}),
             "b",
-            ["c trails by 2000 log entries", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c lags by 2000 log entries", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="a member lags",
         ),
         pytest.param(State([member("a")], {"a": status("a")}), "a", [], id="single-member cluster"),
         pytest.param(
             State([member("a"), member("b")], {"a": status("a"), "b": status("b")}),
             "b",
-            ["1 healthy of 2 voters would be left, and the quorum is 2"],
+            ["1 of 2 voters would remain healthy, but the quorum is 2"],
             id="two-member cluster",
         ),
         pytest.param(
@@ -143,7 +146,7 @@ def test_renamed_host_is_matched_to_its_existing_member(extra_statuses: dict[str
 def test_hosts_with_swapped_names_are_matched_to_their_members() -> None:
     swapped = replace(HEALTHY, answers={"a": status("b"), "b": status("a"), "c": status("c", index=3000)})
     assert (swapped.is_leader("b"), swapped.successor("b")) == (True, "b"), "etcd still knows host a as b"
-    assert swapped.reasons("a")[0] == "c trails by 2000 log entries"
+    assert swapped.reasons("a")[0] == "c lags by 2000 log entries"
 
 
 @pytest.mark.parametrize(
@@ -153,7 +156,7 @@ def test_hosts_with_swapped_names_are_matched_to_their_members() -> None:
         (without("b"), [f"b is down: {UNREACHABLE}"]),
         (replace(HEALTHY, error="no leader"), ["no leader"]),
         (State([member("a")], HEALTHY.answers), ["b is not a member of the cluster"]),
-        (replace(HEALTHY, answers={**HEALTHY.answers, "b": status("b", leader="0")}), ["b sees no leader"]),
+        (replace(HEALTHY, answers={**HEALTHY.answers, "b": status("b", leader="0")}), ["b has no leader"]),
     ],
 )
 def test_guard_reports_why_a_member_has_not_recovered(state: State, problems: list[str]) -> None:

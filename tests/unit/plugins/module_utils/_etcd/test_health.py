@@ -40,18 +40,18 @@ def responses(**changes: Any) -> dict[str, Status | str]:
     [
         pytest.param(HEALTHY, [], id="healthy"),
         pytest.param(
-            Reading(error="no etcd member answered: x: refused"),
-            ["the cluster can't be read: no etcd member answered: x: refused"],
+            Reading(error="no etcd member responded: x: refused"),
+            ["cannot read the cluster state: no etcd member responded: x: refused"],
             id="no member responds",
         ),
         pytest.param(
-            replace(HEALTHY, answers=responses(a1="no etcd member answered: timed out")),
-            ["a1 does not answer: no etcd member answered: timed out"],
+            replace(HEALTHY, answers=responses(a1="no etcd member responded: timed out")),
+            ["a1 is not responding: no etcd member responded: timed out"],
             id="a member is down",
         ),
         pytest.param(
             replace(HEALTHY, members=MEMBERS[1:], answers=responses(a1="refused")),
-            ["a1 is not a member of the cluster", "a1 does not answer: refused"],
+            ["a1 is not a member of the cluster", "a1 is not responding: refused"],
             id="a member was removed",
         ),
         pytest.param(
@@ -61,16 +61,18 @@ def responses(**changes: Any) -> dict[str, Status | str]:
         ),
         pytest.param(
             replace(HEALTHY, members=[*MEMBERS, Member("9", "d1", (), ()), Member("8", "", (), ())]),
-            ["d1 is a member, and nobody declared it", "(not started) is a member, and nobody declared it"],
+            ["d1 is a member but is not declared", "(not started) is a member but is not declared"],
             id="undeclared members",
         ),
         pytest.param(
             replace(HEALTHY, answers=responses(a1={"leader": "0"}, b1={"leader": "0"}, c1={"leader": "0"})),
-            ["members see no leader"],
+            ["members report no leader"],
             id="no leader",
         ),
         pytest.param(
-            replace(HEALTHY, answers=responses(a1={"leader": "0"})), ["members see no leader"], id="partitioned member"
+            replace(HEALTHY, answers=responses(a1={"leader": "0"})),
+            ["members report no leader"],
+            id="partitioned member",
         ),
         pytest.param(
             replace(HEALTHY, answers=responses(a1={"leader": "id-a1"})),
@@ -80,7 +82,7 @@ def responses(**changes: Any) -> dict[str, Status | str]:
         pytest.param(replace(HEALTHY, answers=responses(a1={"raft_index": 4000})), [], id="lag at the limit"),
         pytest.param(
             replace(HEALTHY, answers=responses(a1={"raft_index": 3999})),
-            ["a1 trails by 1001 log entries"],
+            ["a1 lags by 1001 log entries"],
             id="lag over the limit",
         ),
         pytest.param(
@@ -88,7 +90,7 @@ def responses(**changes: Any) -> dict[str, Status | str]:
         ),
         pytest.param(
             replace(HEALTHY, answers=responses(a1={"db_bytes": 801})),
-            ["the database of a1 fills 801 of 1000 bytes"],
+            ["the database of a1 uses 801 of 1000 bytes"],
             id="database over 80 percent of quota",
         ),
         pytest.param(
@@ -99,16 +101,16 @@ def responses(**changes: Any) -> dict[str, Status | str]:
         pytest.param(replace(HEALTHY, alarms=["NOSPACE on member 11"]), ["alarm NOSPACE on member 11"], id="an alarm"),
         pytest.param(
             replace(HEALTHY, open_door=True),
-            ["a client without a password was let in: authentication is off"],
+            ["a client without a password was accepted: authentication is disabled"],
             id="authentication is disabled",
         ),
         pytest.param(
             Reading(MEMBERS, responses(a1="refused", b1={"db_bytes": 999}), ["CORRUPT on member 1"], open_door=True),
             [
-                "a1 does not answer: refused",
-                "the database of b1 fills 999 of 1000 bytes",
+                "a1 is not responding: refused",
+                "the database of b1 uses 999 of 1000 bytes",
                 "alarm CORRUPT on member 1",
-                "a client without a password was let in: authentication is off",
+                "a client without a password was accepted: authentication is disabled",
             ],
             id="several problems at once",
         ),
@@ -120,4 +122,4 @@ def test_each_cluster_problem_is_reported(reading: Reading, problems: list[str])
 
 def test_raft_lag_threshold_is_configurable() -> None:
     reading = replace(HEALTHY, answers=responses(a1={"raft_index": 4989}))
-    assert find_problems(EXPECTED, reading, quota=QUOTA, behind=10) == ["a1 trails by 11 log entries"]
+    assert find_problems(EXPECTED, reading, quota=QUOTA, behind=10) == ["a1 lags by 11 log entries"]

@@ -51,7 +51,7 @@ def test_fragmented_members_are_defragmented_with_the_leader_last(
 @pytest.mark.parametrize(
     ("unavailable", "reason"),
     [
-        (Member("c", error="connection refused"), r"does not answer, .*: c \(connection refused\)$"),
+        (Member("c", error="connection refused"), r"is not responding, .*: c \(connection refused\)$"),
         (member("c", learner=True), r"is joining, .*: c$"),
     ],
 )
@@ -63,7 +63,7 @@ def test_defragmentation_is_refused_while_a_member_is_down_or_joining(unavailabl
 def test_members_near_the_quota_are_reported_as_still_full() -> None:
     members = [member("a", size=50, used=40), member("b", size=90, used=88)]
     assert still_full(members, 1000) == []
-    assert still_full(members, 100) == ["b holds 88 of 100 bytes"]
+    assert still_full(members, 100) == ["b uses 88 of 100 bytes"]
 
 
 def test_etcdctl_status_is_parsed() -> None:

@@ -90,7 +90,7 @@ def test_membership_state_follows_from_data_and_member_list(
 )
 @pytest.mark.parametrize("bootstrapping", [True, False])
 def test_removed_member_with_old_data_is_refused(live: list[Member], names: str, bootstrapping: bool) -> None:
-    with pytest.raises(Failed, match=rf"^a1 has the data .* \(members: {names}\)\. .* move its data directory away"):
+    with pytest.raises(Failed, match=rf"^a1 has data from .* \(members: {names}\)\. .* move its data directory aside"):
         membership_state(DESIRED, has_data=True, forming=bootstrapping, live=live)
 
 
@@ -165,10 +165,14 @@ def test_first_start_environment_sets_the_initial_cluster_variables() -> None:
         pytest.param(
             [*OTHERS, member("d1", "d1")],
             ["id-d1"],
-            r"^a1 does not join: d1 does not answer, .* need 3 of 4 instead of 2 of 3\. .* holdfast remove d1$",
+            r"^a1 cannot join: d1 is not responding, .* quorum 3 of 4 instead of 2 of 3\. .* holdfast remove d1$",
             id="it would replace a dead member that is still in the cluster",
         ),
-        ([*OTHERS, learner("", "d1")], [], r"^a1 does not join: https://d1:2380 is joining, one at a time"),
+        (
+            [*OTHERS, learner("", "d1")],
+            [],
+            r"^a1 cannot join: https://d1:2380 is joining, and members join one at a time",
+        ),
     ],
 )
 def test_join_is_refused_while_another_member_is_down_or_joining(
@@ -186,9 +190,13 @@ def test_join_is_refused_while_another_member_is_down_or_joining(
     [
         (LIVE, [], None),
         pytest.param(LIVE, ["id-a1"], None, id="dead member, the others keep quorum"),
-        (LIVE, ["id-b1"], r"^a1 stays: of the 2 members without it, b1 does not answer, and 2 have to"),
+        (
+            LIVE,
+            ["id-b1"],
+            r"^a1 was not removed: of the 2 remaining members, b1 is not responding, and the quorum is 2",
+        ),
         ([*LIVE, member("d1", "d1"), member("e1", "e1")], ["id-a1", "id-e1"], None),
-        ([member("a1", "a1"), learner("b1", "b1")], [], "^a1 is the only member with a vote"),
+        ([member("a1", "a1"), learner("b1", "b1")], [], "^a1 is the only voting member"),
         pytest.param([learner("a1", "a1"), *OTHERS], ["id-a1"], None, id="a learner that never started"),
     ],
 )
@@ -218,13 +226,13 @@ def test_successor_is_the_voting_member_with_the_longest_log() -> None:
     members = [*LIVE, learner("d1", "d1")]
     statuses = {f"id-{host}": status(host, index) for host, index in [("a1", 9), ("b1", 7), ("c1", 8), ("d1", 9)]}
     assert successor("id-a1", members, statuses).name == "c1"
-    with pytest.raises(Failed, match=r"^no other member"):
+    with pytest.raises(Failed, match=r"^no other voting member"):
         successor("id-a1", members, {"id-a1": statuses["id-a1"], "id-b1": "refused", "id-d1": statuses["id-d1"]})
 
 
 def test_concurrently_bootstrapped_cluster_must_include_the_host() -> None:
     check_bootstrapped(DESIRED, [*OTHERS, member("a1", "a1")])
-    with pytest.raises(Failed, match=r"one without it now \(members: b1, c1\); run again"):
+    with pytest.raises(Failed, match=r"one now exists without it \(members: b1, c1\); rerun"):
         check_bootstrapped(DESIRED, OTHERS)
 
 

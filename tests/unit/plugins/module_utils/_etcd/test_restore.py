@@ -36,12 +36,12 @@ class Cluster:
     """Returns scripted responses and records the requests."""
 
     def __init__(self, responses: Mapping[str, Any], user: str = "root", password: str = "old") -> None:  # noqa: S107
-        self.answers, self.user, self.password = responses, user, password
-        self.asked: list[tuple[str, dict[str, Any]]] = []
+        self.responses, self.user, self.password = responses, user, password
+        self.requests: list[tuple[str, dict[str, Any]]] = []
 
     def post(self, path: str, body: dict[str, Any] | None = None) -> dict[str, Any]:
-        self.asked.append((path, body or {}))
-        response = self.answers.get(path, {})
+        self.requests.append((path, body or {}))
+        response = self.responses.get(path, {})
         if isinstance(response, Exception):
             raise response
         return dict(response)
@@ -71,7 +71,7 @@ def test_interrupted_swap_resumes_and_never_overwrites_old_data(tmp_path: Path) 
     rules.exchange(plan)
     assert (plan.data / "member").read_text(encoding="utf-8") == "new"
     write_member_data(plan.prepared, "newer")
-    with pytest.raises(Failed, match="look what they are"):
+    with pytest.raises(Failed, match="check their contents"):
         rules.exchange(plan)
     assert (plan.aside / "member").read_text(encoding="utf-8") == "old"
 
@@ -86,7 +86,7 @@ def test_all_preflight_errors_are_reported_before_any_change(tmp_path: Path, mon
         rules.prepare(plan, snapshot, "root", lambda: ["there is no key"])
     full, mounted, key = refused.value.reasons
     assert "MiB free" in full
-    assert "is a mount point, and can't be put aside: mount that disk at" in mounted
+    assert "is a mount point and cannot be moved: mount that disk at" in mounted
     assert key == "there is no key"
     assert not plan.data.exists()
 
@@ -117,7 +117,7 @@ def test_restore_drops_leases_and_stale_keys_and_resets_the_password(revoked: An
     patterns = ["/holdfast/postgresql/*/sync", "/holdfast/postgresql/*/failover"]
     found = rules.clear_stale_state(cluster, user="root", password="new", forget=patterns)
     assert found == {"leases": 2, "forgotten": KEYS[1:]}
-    paths = [path for path, _ in cluster.asked]
+    paths = [path for path, _ in cluster.requests]
     assert paths == [
         "lease/leases",
         "lease/revoke",
@@ -127,21 +127,21 @@ def test_restore_drops_leases_and_stale_keys_and_resets_the_password(revoked: An
         "kv/deleterange",
         "auth/user/changepw",
     ]
-    assert cluster.asked[-1][1] == {"name": "root", "password": "new"}
-    assert cluster.asked[1][1] == {"ID": "7"}
+    assert cluster.requests[-1][1] == {"name": "root", "password": "new"}
+    assert cluster.requests[1][1] == {"ID": "7"}
 
 
 def test_current_password_is_not_set_again() -> None:
     cluster = Cluster({}, password="new")
     rules.clear_stale_state(cluster, user="root", password="new", forget=[])
-    assert [path for path, _ in cluster.asked] == ["lease/leases"]
+    assert [path for path, _ in cluster.requests] == ["lease/leases"]
 
 
 def test_current_administrator_is_created_if_the_backup_has_another() -> None:
     """The administrator from the backup gets a random password."""
     cluster = Cluster({"auth/user/list": {"users": ["root"]}})
     rules.clear_stale_state(cluster, user="root_b", password="new", forget=[])
-    requests = [(path, body.get("name", body.get("user")), body.get("password")) for path, body in cluster.asked[2:]]
+    requests = [(path, body.get("name", body.get("user")), body.get("password")) for path, body in cluster.requests[2:]]
     assert [entry[:2] for entry in requests] == [
         ("auth/user/add", "root_b"),
         ("auth/user/grant", "root_b"),
@@ -156,14 +156,14 @@ def test_login_uses_the_backup_password_or_the_current_password() -> None:
     wrong = Cluster({"auth/user/list": Refused("authentication failed", INVALID_ARGUMENT)})
     right = Cluster({})
     assert rules.first_authenticated([wrong, right]) is right
-    with pytest.raises(Failed, match=r"^the restored cluster takes neither"):
+    with pytest.raises(Failed, match=r"^the restored cluster accepts neither"):
         rules.first_authenticated([wrong])
     with pytest.raises(Refused):
         rules.first_authenticated([Cluster({"auth/user/list": Refused("no leader", UNAVAILABLE)})])
 
 
 def test_missing_credentials_file_is_named_in_the_error(tmp_path: Path) -> None:
-    with pytest.raises(Failed, match=r"access\.json does not say how"):
+    with pytest.raises(Failed, match=r"cannot read the credentials for the restored cluster from .*/access\.json"):
         rules.read_credentials(tmp_path / "access.json")
 
 

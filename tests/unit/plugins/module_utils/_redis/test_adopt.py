@@ -25,9 +25,13 @@ def test_sizes_are_read_as_redis_reads_them(text: str, size: int) -> None:
     [
         ({}, 0, ""),
         ({}, 512 * 2**20, ""),
-        ({}, 256 * 2**20, "300 MiB of data, and ours would throw out what is over 256: raise redis_maxmemory"),
-        ({"role": "slave", "master_host": "10.0.0.7"}, 0, "it follows 10.0.0.7"),
-        ({"cluster_enabled": "1"}, 0, "one of several shards"),
+        (
+            {},
+            256 * 2**20,
+            "300 MiB of data, and the new server would evict everything above 256 MiB: raise redis_maxmemory",
+        ),
+        ({"role": "slave", "master_host": "10.0.0.7"}, 0, "it is a replica of 10.0.0.7"),
+        ({"cluster_enabled": "1"}, 0, "a Redis Cluster node"),
     ],
 )
 def test_adoption_is_refused_when_the_data_would_be_incomplete(facts: dict[str, str], memory: int, reason: str) -> None:

@@ -42,18 +42,18 @@ SCRATCH = getuser_reply((), ("off",))
     [
         (getuser_reply(("two", "one")), []),
         (None, ["user app: is new"]),
-        (getuser_reply(("one",)), ["user app: 2 passwords, in place of the 1 that it has"]),
-        (getuser_reply(("one", "two"), ("off",)), ["user app: is on or off, or needs no password, as it should not"]),
+        (getuser_reply(("one",)), ["user app: 2 passwords replace the current 1"]),
+        (getuser_reply(("one", "two"), ("off",)), ["user app: has the wrong on, off or nopass flag"]),
         (
             getuser_reply(("one", "two"), ("on", "nopass")),
-            ["user app: is on or off, or needs no password, as it should not"],
+            ["user app: has the wrong on, off or nopass flag"],
         ),
-        (getuser_reply(("one", "two"), commands="+@read"), ["user app: other rights"]),
+        (getuser_reply(("one", "two"), commands="+@read"), ["user app: permissions differ"]),
     ],
 )
 def test_missing_or_drifted_user_is_reset_with_acl_setuser(live: Any, messages: list[str]) -> None:
     plan = users.plan([APP], {"app": (live, SCRATCH)}, ["app"])
-    assert list(plan.words) == messages
+    assert list(plan.descriptions) == messages
     rules = ["reset", "on", *sorted((f"#{digest('one')}", f"#{digest('two')}"))]
     assert list(plan.commands) == [
         ("ACL", "SETUSER", "app", *rules, "~app:*", "&app:*", "+@all", "-@dangerous") for _ in messages
@@ -85,7 +85,7 @@ def test_acl_file_holds_hashes_instead_of_passwords() -> None:
         ({"maxmemory": "512mb"}, {"maxmemory": "536870912"}, []),
         ({"maxmemory": "1g"}, {"maxmemory": "536870912"}, ["maxmemory: '536870912' -> '1000000000'"]),
         ({"appendonly": True}, {"appendonly": "no"}, ["appendonly: 'no' -> 'yes'"]),
-        ({"masterauth": "new"}, {"masterauth": "old"}, ["masterauth is new"]),
+        ({"masterauth": "new"}, {"masterauth": "old"}, ["masterauth changed"]),
         ({"activedefrag": "Yes"}, {"activedefrag": "yes"}, []),
         ({"repl-backlog-size": "1048576b"}, {"repl-backlog-size": "1048576"}, []),
         ({"notify-keyspace-events": "Ex"}, {"notify-keyspace-events": "xE"}, []),
@@ -106,11 +106,11 @@ def test_acl_file_holds_hashes_instead_of_passwords() -> None:
 def test_settings_are_compared_after_normalization(
     wanted: dict[str, Any], live: dict[str, str], messages: list[str]
 ) -> None:
-    assert list(state.plan_settings(wanted, live).words) == messages
+    assert list(state.plan_settings(wanted, live).descriptions) == messages
 
 
 def test_unknown_setting_is_named_in_the_error() -> None:
-    with pytest.raises(Failed, match="redis_settings: this Redis has no setting maxmemori"):
+    with pytest.raises(Failed, match="redis_settings: this Redis version has no setting maxmemori"):
         state.plan_settings({"maxmemori": 1}, {"maxmemory": "0"})
 
 
@@ -146,7 +146,7 @@ def test_only_drifted_sentinel_settings_are_sent(reported: Any, file: Any, comma
 def test_new_sentinel_starts_monitoring_and_requires_a_primary() -> None:
     plan = state.plan_monitoring(WATCH, None, {}, "10.0.0.1:6379")
     assert plan.commands[0] == ("SENTINEL", "MONITOR", "lab", "10.0.0.1", 6379, 2)
-    with pytest.raises(Failed, match="no primary it could watch"):
+    with pytest.raises(Failed, match="no primary to monitor"):
         state.plan_monitoring(WATCH, None, {}, "")
 
 
@@ -158,7 +158,7 @@ def test_resp_replies_are_parsed_and_a_closed_connection_fails() -> None:
     assert client.pipeline([("X", 1)] * 6) == ["OK", Error("ERR no"), -3, None, "a\r\nb\udc80", ["x", []]]
     assert server_socket.recv(18) == b"*2\r\n$1\r\nX\r\n$1\r\n1\r\n"
     server_socket.close()
-    with pytest.raises(redis.Unreachable, match="h:1 does not answer"):
+    with pytest.raises(redis.Unreachable, match="h:1 is not responding"):
         client.call("PING")
 
 
@@ -168,5 +168,5 @@ def test_address_is_split_into_host_and_port(text: str, parts: tuple[str, int]) 
 
 
 def test_address_without_a_port_is_rejected() -> None:
-    with pytest.raises(Failed, match="'db1' is no address"):
+    with pytest.raises(Failed, match="'db1' is not a valid address"):
         redis.split_address("db1")

@@ -19,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster i
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.guard import State
 
 HOSTS = {"a": "10.0.0.1:6379", "b": "10.0.0.2:6379", "c": "10.0.0.3:6379"}
-SILENT = "redis does not answer"
+TIMED_OUT = "redis is not responding"
 
 
 def member(name: str, **changes: Any) -> Member:
@@ -56,16 +56,16 @@ def reading(
 
 
 def down(name: str) -> dict[str, Member]:
-    return {name: Member(name, HOSTS[name], error=SILENT)}
+    return {name: Member(name, HOSTS[name], error=TIMED_OUT)}
 
 
 def sentinels_down(*names: str) -> dict[str, Sentinel]:
-    return {name: Sentinel(name, f"{name}:26379", error=SILENT) for name in names}
+    return {name: Sentinel(name, f"{name}:26379", error=TIMED_OUT) for name in names}
 
 
 HEALTHY = reading()
 AFTER_FAILOVER = {name: sentinel(name, primary=HOSTS["b"], epoch=4) for name in ("b", "c")}
-ALL_DOWN = reading({name: Member(name, HOSTS[name], error=SILENT) for name in HOSTS}, sentinels_down("a", "b", "c"))
+ALL_DOWN = reading({name: Member(name, HOSTS[name], error=TIMED_OUT) for name in HOSTS}, sentinels_down("a", "b", "c"))
 SECOND_PRIMARY = {"b": member("b", role="master", primary="")}
 
 
@@ -91,7 +91,9 @@ def test_primary_is_named_by_sentinels_and_confirmed_by_the_member(observed: Clu
 
 def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
     second_primary = {"b": member("b", role="master", primary="", attached=(HOSTS["c"],))}
-    with pytest.raises(Failed, match="several members lead, and no Sentinel says which is right: a, b"):
+    with pytest.raises(
+        Failed, match="several members are primaries, and no Sentinel reports which one is correct: a, b"
+    ):
         cluster.live_primary(reading(second_primary, sentinels_down("a", "b", "c")))
 
 
@@ -101,9 +103,9 @@ def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
         (HEALTHY, "a", []),
         (HEALTHY, "b", []),
         pytest.param(reading(down("c")), "c", [], id="the member itself is down"),
-        pytest.param(reading(down("c")), "b", [f"c is down: {SILENT}"], id="another member is down"),
+        pytest.param(reading(down("c")), "b", [f"c is down: {TIMED_OUT}"], id="another member is down"),
         pytest.param(
-            reading(down("c")), "a", [f"c is down: {SILENT}"], id="stopping the primary while a replica is down"
+            reading(down("c")), "a", [f"c is down: {TIMED_OUT}"], id="stopping the primary while a replica is down"
         ),
         pytest.param(
             reading({"c": member("c", offset=0)}),
@@ -114,16 +116,19 @@ def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
         pytest.param(
             reading({"a": member("a", offset=9_000_000)}),
             "b",
-            ["c trails by 8999000 bytes, and 1048576 is the limit"],
+            ["c lags by 8999000 bytes (limit: 1048576)"],
             id="a replica lags",
         ),
         pytest.param(
-            reading({"c": member("c", linked=False)}), "b", ["c has no link to a"], id="replication link is down"
+            reading({"c": member("c", linked=False)}),
+            "b",
+            ["c has no replication link to a"],
+            id="replication link is down",
         ),
         pytest.param(
             reading({"c": member("c", primary="10.0.0.9:6379")}),
             "b",
-            ["c follows 10.0.0.9:6379, not a"],
+            ["c replicates from 10.0.0.9:6379, not a"],
             id="a replica follows another primary",
         ),
         pytest.param(
@@ -133,8 +138,8 @@ def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
             reading(None, sentinels_down("c")),
             "b",
             [
-                f"the Sentinel of c is down: {SILENT}",
-                "1 of 3 Sentinels would be left, and 2 have to agree on a primary",
+                f"the Sentinel of c is down: {TIMED_OUT}",
+                "1 of 3 Sentinels would remain, but electing a primary requires 2",
             ],
             id="a Sentinel is down",
         ),
@@ -142,24 +147,28 @@ def test_two_primaries_with_replicas_and_no_sentinel_are_an_error() -> None:
         pytest.param(
             reading(None, {"c": sentinel("c", flags="master,failover_in_progress")}),
             "b",
-            ["a failover is under way", "1 of 3 Sentinels would be left, and 2 have to agree on a primary"],
+            ["a failover is in progress", "1 of 3 Sentinels would remain, but electing a primary requires 2"],
             id="failover in progress",
         ),
         pytest.param(
             reading({name: member(name, linked=False) for name in "bc"}),
             "a",
-            ["b has no link to a", "c has no link to a", "a leads, and no replica could take over"],
+            [
+                "b has no replication link to a",
+                "c has no replication link to a",
+                "a is the primary, and no replica can be promoted",
+            ],
             id="no replica can be promoted",
         ),
         pytest.param(
             reading(down("a"), AFTER_FAILOVER),
             "c",
             [
-                "no member is the one that leads",
-                f"a is down: {SILENT}",
-                "b follows a, not a primary",
-                "the Sentinel of a calls a the primary",
-                "1 of 3 Sentinels would be left, and 2 have to agree on a primary",
+                "no member is the primary",
+                f"a is down: {TIMED_OUT}",
+                "b replicates from a, not a primary",
+                "the Sentinel of a reports a as the primary",
+                "1 of 3 Sentinels would remain, but electing a primary requires 2",
             ],
             id="in the middle of a failover",
         ),
@@ -180,7 +189,7 @@ def test_replica_priority_decides_which_replica_may_be_promoted() -> None:
     assert State(reading({"c": member("c", priority=10)})).successor("a") == "c"
     assert State(reading({"b": member("b", priority=0)})).successor("a") == "c"
     none_eligible = reading({name: member(name, priority=0) for name in "bc"})
-    assert State(none_eligible).reasons("a") == ["a leads, and no replica could take over"]
+    assert State(none_eligible).reasons("a") == ["a is the primary, and no replica can be promoted"]
     assert State(none_eligible).reasons("b") == []
 
 
@@ -189,13 +198,15 @@ def test_replica_priority_decides_which_replica_may_be_promoted() -> None:
     [
         (HEALTHY, []),
         pytest.param(
-            reading({"c": member("c", offset=990)}), ["c trails by 10 bytes"], id="a non-successor replica lags"
+            reading({"c": member("c", offset=990)}), ["c lags by 10 bytes"], id="a non-successor replica lags"
         ),
         pytest.param(reading({"b": member("b", offset=1), "c": member("c", offset=0)}),
-                     ["b trails by 999 bytes", "c trails by 1000 bytes"], id="both replicas lag"),
+                     ["b lags by 999 bytes", "c lags by 1000 bytes"], id="both replicas lag"),
         pytest.param(reading({"c": member("c", offset=990, priority=0)}), [], id="a replica with priority 0 lags"),
-        pytest.param(reading({"c": member("c", linked=False)}), ["c has no link to a"], id="replication link is down"),
-        pytest.param(reading(down("c")), [f"c is down: {SILENT}"], id="a replica that only the Sentinels may reach"),
+        pytest.param(
+            reading({"c": member("c", linked=False)}), ["c has no replication link to a"], id="replication link is down"
+        ),
+        pytest.param(reading(down("c")), [f"c is down: {TIMED_OUT}"], id="a replica that only the Sentinels may reach"),
     ],
 )  # fmt: skip
 def test_switchover_waits_for_all_eligible_replicas_to_catch_up(observed: ClusterView, reasons: list[str]) -> None:
@@ -203,8 +214,8 @@ def test_switchover_waits_for_all_eligible_replicas_to_catch_up(observed: Cluste
 
 
 def test_only_member_of_a_cluster_may_stop() -> None:
-    alone = ClusterView({"a": member("a", attached=())}, {"a": sentinel("a", others=0)})
-    assert State(alone).reasons("a") == []
+    single = ClusterView({"a": member("a", attached=())}, {"a": sentinel("a", others=0)})
+    assert State(single).reasons("a") == []
 
 
 @pytest.mark.parametrize(
@@ -223,7 +234,9 @@ def test_membership_state_follows_from_local_data_and_the_cluster(
 
 
 def test_empty_host_cannot_join_without_a_primary() -> None:
-    with pytest.raises(Failed, match=r"c is empty, b answers, and there is no primary to follow.*say: a"):
+    with pytest.raises(
+        Failed, match=r"c has no data and cannot join: b responded, but there is no primary .*report: a"
+    ):
         seed.membership_status(reading(down("a") | down("c")), "c", has_data=False)
 
 
@@ -335,23 +348,23 @@ def test_sentinel_credentials_are_read_from_its_config_file() -> None:
     ("observed", "problems"),
     [
         (HEALTHY, []),
-        pytest.param(reading(down("c")), [f"c is down: {SILENT}"], id="a member is down"),
+        pytest.param(reading(down("c")), [f"c is down: {TIMED_OUT}"], id="a member is down"),
         pytest.param(
             reading(None, {"c": sentinel("c", others=3)}),
             [
-                "the Sentinel of c knows 3 others, and 2 are declared; "
-                "one that is gone for good is forgotten by `holdfast remove`"
+                "the Sentinel of c lists 3 other Sentinels, but 2 are declared; "
+                "run `holdfast remove` for a member that is permanently gone"
             ],
             id="an undeclared Sentinel",
         ),
         pytest.param(
             reading(None, {"c": sentinel("c", unusable="NOQUORUM 1 usable Sentinels")}),
-            ["the Sentinel of c could not let another member lead: NOQUORUM 1 usable Sentinels"],
+            ["the Sentinel of c would be unable to fail over: NOQUORUM 1 usable Sentinels"],
             id="no quorum",
         ),
         pytest.param(
             reading({"a": member("a", attached=(*member("a").attached, "10.0.0.9:6379"))}),
-            ["10.0.0.9:6379 follows a, and nobody declared it"],
+            ["10.0.0.9:6379 replicates from a but is not a declared member"],
             id="an undeclared replica",
         ),
         pytest.param(

@@ -77,6 +77,6 @@ def test_data_directory_is_converted_to_the_configured_format(
 def test_disabling_aof_without_a_snapshot_is_refused(tmp_path: Path) -> None:
     (tmp_path / "appendonlydir").mkdir()
     (tmp_path / MANIFEST).touch()
-    with pytest.raises(ValueError, match="has an append-only file and no snapshot"):
+    with pytest.raises(ValueError, match="has an append-only file but no snapshot"):
         rules.convert_format(tmp_path, AOF_OFF)
     assert (tmp_path / MANIFEST).exists()

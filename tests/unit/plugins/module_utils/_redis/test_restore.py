@@ -61,14 +61,14 @@ def test_surplus_members_become_replicas(number: int, members: int) -> None:
 @pytest.mark.parametrize(
     ("backup", "zones", "problem"),
     [
-        ({"keys": 1}, ZONES, "this copy is of one primary with Sentinels"),
-        ({"shards": manifest()["shards"][1:]}, ZONES, "this copy is not whole: .* the slots 0-5460"),
+        ({"keys": 1}, ZONES, "this backup is from the sentinel topology"),
+        ({"shards": manifest()["shards"][1:]}, ZONES, "this backup is incomplete: .* slots 0-5460"),
         (
             manifest(4),
             ZONES,
-            r"this copy has 4 shards, which want 8 members \(redis_cluster_replicas: 1\), and there are 6",
+            r"this backup has 4 shards, which require 8 members \(redis_cluster_replicas: 1\), but there are 6",
         ),
-        (manifest(), dict.fromkeys(ZONES, "a"), "wants members in three zones"),
+        (manifest(), dict.fromkeys(ZONES, "a"), "requires members in three zones"),
     ],
 )
 def test_backup_that_is_incomplete_or_does_not_fit_is_refused(
@@ -144,7 +144,7 @@ def test_backup_is_placed_where_the_server_loads_it(
 
 @pytest.mark.parametrize(
     ("loaded", "expired", "message"),
-    [(7, 1, ""), (8, 0, ""), (0, 0, "it began with 0 keys, and the copy has 8")],
+    [(7, 1, ""), (8, 0, ""), (0, 0, "it loaded 0 keys, but the backup has 8")],
 )
 def test_loaded_and_expired_keys_are_checked_against_the_backup(loaded: int, expired: int, message: str) -> None:
     output = f"# Persistence\r\nrdb_last_load_keys_expired:{expired}\r\nrdb_last_load_keys_loaded:{loaded}\r\n"

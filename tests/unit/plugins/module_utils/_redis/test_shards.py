@@ -28,39 +28,37 @@ def address(name: str) -> str:
 
 
 def cluster(
-    leads: Mapping[str, Ranges] | None = None,
-    follows: Mapping[str, str] | None = None,
+    slots: Mapping[str, Ranges] | None = None,
+    replica_of: Mapping[str, str] | None = None,
     *,
     down: tuple[str, ...] = (),
-    strangers: tuple[str, ...] = (),
+    unjoined: tuple[str, ...] = (),
     extra: tuple[Peer, ...] = (),
     **changes: Any,
 ) -> ClusterView:
-    """Return a cluster whose nodes share one view. down: unreachable nodes. strangers: nodes that have not joined.
+    """Return a cluster whose nodes share one view. down: unreachable nodes. unjoined: nodes that have not joined.
 
     extra: additional entries in the shared view. changes: fields to override on all nodes.
     """
-    leads = PRIMARY_SLOTS if leads is None else leads
-    follows = REPLICA_OF if follows is None else follows
+    slots = PRIMARY_SLOTS if slots is None else slots
+    replica_of = REPLICA_OF if replica_of is None else replica_of
     peers = {
         name: Peer(
             name * 4,
             address(name),
             frozenset({"fail"} if name in down else ()),
-            follows[name] * 4 if name in follows else "",
-            leads.get(name, ()),
+            replica_of[name] * 4 if name in replica_of else "",
+            slots.get(name, ()),
         )
         for name in ZONES
     }
-    common = {peer.id: peer for name, peer in peers.items() if name not in strangers} | {
-        peer.id: peer for peer in extra
-    }
+    common = {peer.id: peer for name, peer in peers.items() if name not in unjoined} | {peer.id: peer for peer in extra}
     nodes = {}
     for name, zone in ZONES.items():
         own = peers[name]
-        node = Node(name, zone, address(name), own.id, {own.id: own} if name in strangers else common)
-        node = replace(node, linked=name in follows, offset=100, **changes)
-        nodes[name] = Node(name, zone, address(name), error="no answer") if name in down else node
+        node = Node(name, zone, address(name), own.id, {own.id: own} if name in unjoined else common)
+        node = replace(node, linked=name in replica_of, offset=100, **changes)
+        nodes[name] = Node(name, zone, address(name), error="no response") if name in down else node
     return ClusterView(nodes)
 
 
@@ -68,7 +66,7 @@ def step_descriptions(reading: ClusterView) -> list[str]:
     return [step.text for step in shards.next_steps(reading, 1)]
 
 
-FRESH = cluster({}, {}, strangers=tuple(ZONES), state="fail")
+FRESH = cluster({}, {}, unjoined=tuple(ZONES), state="fail")
 MET = cluster({}, {}, state="fail")
 #: Zone a failed and recovered. Its replica in zone c was promoted, so c has two of the three primaries.
 UNBALANCED = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a1": "c2", "a2": "b1", "b2": "c1"})
@@ -79,32 +77,36 @@ UNBALANCED = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a1":
     [
         (cluster(), []),
         pytest.param(
-            FRESH, [f"{name} meets the cluster" for name in ("a2", "b1", "b2", "c1", "c2")], id="no nodes have met"
+            FRESH, [f"{name} joins the cluster" for name in ("a2", "b1", "b2", "c1", "c2")], id="no nodes have met"
         ),
         pytest.param(
             MET,
-            ["a1 gets the slots 0-5460", "b1 gets the slots 5461-10921", "c1 gets the slots 10922-16383"],
+            ["a1 is assigned slots 0-5460", "b1 is assigned slots 5461-10921", "c1 is assigned slots 10922-16383"],
             id="no slots are assigned",
         ),
         pytest.param(
             cluster({"b1": THIRDS[1]}, {}, state="fail"),
-            ["a1 gets the slots 0-5460", "c1 gets the slots 10922-16383"],
+            ["a1 is assigned slots 0-5460", "c1 is assigned slots 10922-16383"],
             id="slot assignment was interrupted",
         ),
         pytest.param(
-            cluster(follows={}), ["a2 follows b1", "b2 follows c1", "c2 follows a1"], id="no replicas are assigned"
+            cluster(replica_of={}),
+            ["a2 becomes a replica of b1", "b2 becomes a replica of c1", "c2 becomes a replica of a1"],
+            id="no replicas are assigned",
         ),
         pytest.param(
-            cluster(follows={"a2": "b1", "c2": "a1"}), ["b2 follows c1"], id="an empty member becomes a replica"
+            cluster(replica_of={"a2": "b1", "c2": "a1"}),
+            ["b2 becomes a replica of c1"],
+            id="an empty member becomes a replica",
         ),
         pytest.param(
-            cluster(strangers=("b2",), follows={"a2": "b1", "c2": "a1"}),
-            ["b2 meets the cluster"],
+            cluster(unjoined=("b2",), replica_of={"a2": "b1", "c2": "a1"}),
+            ["b2 joins the cluster"],
             id="one member is new",
         ),
         pytest.param(cluster(down=("c2",)), [], id="a replica is down"),
         pytest.param(
-            UNBALANCED, ["a1 leads in place of c2: zone c has too many primaries"], id="a zone has too many primaries"
+            UNBALANCED, ["a1 replaces c2 as primary: zone c has too many primaries"], id="a zone has too many primaries"
         ),
         pytest.param(
             cluster(extra=(Peer("old", ":0", frozenset({"noaddr"})),)),
@@ -117,7 +119,7 @@ UNBALANCED = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a1":
                 {**REPLICA_OF, "c2": "old"},
                 extra=(Peer("old" * 4, ":0", frozenset({"noaddr"}), "", THIRDS[0]),),
             ),
-            ["c2 leads: its primary has lost its data"],
+            ["c2 is promoted: its primary has lost its data"],
             id="a primary restarted empty before it was marked as failed",
         ),
     ],
@@ -135,11 +137,11 @@ def test_primaries_are_not_rebalanced_while_a_replica_is_disconnected() -> None:
     ("observed", "reason"),
     [
         pytest.param(
-            cluster({}, {}, down=("b1",)), "not given out anew while b1 gives no answer", id="a member is down"
+            cluster({}, {}, down=("b1",)), "not be reassigned while b1 is not responding", id="a member is down"
         ),
         pytest.param(
             cluster({"a1": THIRDS[0], "b1": THIRDS[1]}, keys=1),
-            "nobody has the slots 10922-16383, and they are not given out anew while a1, .* has data",
+            "slots 10922-16383 are unassigned and will not be reassigned while a1, .* has data",
             id="slots of a lost shard stay unassigned",
         ),
     ],
@@ -150,21 +152,21 @@ def test_slots_are_not_assigned_while_a_member_is_down_or_has_data(observed: Clu
 
 
 def test_member_of_another_cluster_is_refused() -> None:
-    with pytest.raises(Failed, match="c1 serves slots 10922-16383 of another cluster than a1"):
-        shards.next_steps(cluster(strangers=("c1",)), 1)
+    with pytest.raises(Failed, match="c1 serves slots 10922-16383 in a different cluster than a1"):
+        shards.next_steps(cluster(unjoined=("c1",)), 1)
 
 
 @pytest.mark.parametrize(
     ("zones", "replicas", "reason"),
     [
-        ({"a1": "a", "b1": "b", "c1": "c"}, 1, "cluster wants 6 members at least .* and there are 3. .* sentinel"),
-        (ZONES, 0, "cluster wants 3 members at least"),
+        ({"a1": "a", "b1": "b", "c1": "c"}, 1, "cluster requires at least 6 members .* but there are 3. .* sentinel"),
+        (ZONES, 0, "cluster requires at least 3 members"),
         (
             {name: zone.replace("c", "b") for name, zone in ZONES.items()},
             1,
-            "three zones; with a, b a loss of zone a would",
+            "three zones; with a, b, losing zone a would",
         ),
-        (ZONES, 2, "wants 9 members"),
+        (ZONES, 2, "requires at least 9 members"),
     ],
 )
 def test_bootstrap_rejects_unsuitable_member_zone_or_replica_counts(
@@ -175,7 +177,7 @@ def test_bootstrap_rejects_unsuitable_member_zone_or_replica_counts(
 
 
 def test_successor_in_another_zone_beats_a_slightly_higher_offset() -> None:
-    nodes = dict(cluster(follows={"a2": "a1", "b2": "c1", "c2": "a1"}).nodes)
+    nodes = dict(cluster(replica_of={"a2": "a1", "b2": "c1", "c2": "a1"}).nodes)
     nodes["a2"] = replace(nodes["a2"], offset=101)
     assert State(ClusterView(nodes)).successor("a1") == "c2"
 
@@ -185,17 +187,17 @@ def test_successor_in_another_zone_beats_a_slightly_higher_offset() -> None:
     [
         (cluster(), "a1", [], "c2"),
         (cluster(), "a2", [], ""),
-        pytest.param(cluster(down=("c2",)), "a2", ["c2 is down: no answer"], "", id="another member is down"),
+        pytest.param(cluster(down=("c2",)), "a2", ["c2 is down: no response"], "", id="another member is down"),
         pytest.param(
             cluster(down=("c2",)),
             "a1",
-            ["c2 is down: no answer", "a1 leads the slots 0-5460, and no replica could take over"],
+            ["c2 is down: no response", "a1 is the primary for slots 0-5460, and no replica can be promoted"],
             "",
             id="the primary's replica is down",
         ),
         pytest.param(cluster(down=("c2",)), "c2", [], "", id="the member itself is down"),
-        pytest.param(cluster(follows={"a2": "b1"}), "c2", [], "", id="the member has no shard yet"),
-        pytest.param(cluster(follows={"a2": "b1", "c2": "a1"}), "a2", [], "", id="another member has no shard yet"),
+        pytest.param(cluster(replica_of={"a2": "b1"}), "c2", [], "", id="the member has no shard yet"),
+        pytest.param(cluster(replica_of={"a2": "b1", "c2": "a1"}), "a2", [], "", id="another member has no shard yet"),
     ],
 )
 def test_guard_lists_reasons_against_stopping_and_names_the_successor(
@@ -209,15 +211,18 @@ def test_guard_lists_reasons_against_stopping_and_names_the_successor(
     ("observed", "problems"),
     [
         (cluster(), []),
-        (UNBALANCED, ["zone c has so many of the primaries"]),
-        (cluster(follows={**REPLICA_OF, "c2": "b1"}), ["a1 leads slots 0-5460 and has no replica in another zone"]),
+        (UNBALANCED, ["zone c has so many primaries"]),
         (
-            cluster(extra=(Peer("x", "10.0.9.9:6379"),)),
-            ["10.0.9.9:6379 is in the cluster, and nobody declared it; `holdfast remove` ends that"],
+            cluster(replica_of={**REPLICA_OF, "c2": "b1"}),
+            ["a1 is the primary for slots 0-5460 and has no replica in another zone"],
         ),
         (
-            cluster(follows={"b2": "c1", "a2": "b1"}, down=("a1", "c2")),
-            ["a1 is down", "c2 is down", "the slots 0-5460 are with 10.0.1.1:6379"],
+            cluster(extra=(Peer("x", "10.0.9.9:6379"),)),
+            ["10.0.9.9:6379 is in the cluster but is not declared; remove it with `holdfast remove`"],
+        ),
+        (
+            cluster(replica_of={"b2": "c1", "a2": "b1"}, down=("a1", "c2")),
+            ["a1 is down", "c2 is down", "slots 0-5460 are assigned to 10.0.1.1:6379"],
         ),
     ],
 )
@@ -229,11 +234,11 @@ def test_health_check_reports_cluster_problems(observed: ClusterView, problems: 
 
 
 def test_forget_is_refused_for_a_primary_or_while_another_member_is_down() -> None:
-    with pytest.raises(Failed, match="a1 still leads the slots 0-5460"):
+    with pytest.raises(Failed, match="a1 is still the primary for slots 0-5460"):
         shards.plan_removal(cluster(), "a1", "")
     failed_over = cluster({"c2": THIRDS[0], "b1": THIRDS[1], "c1": THIRDS[2]}, {"a2": "b1", "b2": "c1"}, down=("a1",))
     assert {step.node for step in shards.plan_removal(failed_over, "a1", "")} == set(ZONES) - {"a1"}
-    with pytest.raises(Failed, match="a2 is not forgotten while b2 is down"):
+    with pytest.raises(Failed, match="a2 cannot be removed while b2 is down"):
         shards.plan_removal(cluster(down=("b2",)), "a2", "")
 
 

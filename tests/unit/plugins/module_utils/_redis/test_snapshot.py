@@ -50,7 +50,7 @@ def test_shard_may_have_several_ranges_and_a_slotless_shard_is_skipped() -> None
 def test_slots_without_an_online_primary_are_named_in_the_error(health: dict[str, str], slot_range: str) -> None:
     shards = healthy_shards()
     shards[1]["nodes"] = [node(5, "replica"), node(2, "master", health["master"])]
-    with pytest.raises(SystemExit, match=f"no primary that answers has the slots {slot_range}"):
+    with pytest.raises(SystemExit, match=f"no reachable primary serves slots {slot_range}"):
         rules.parse_shards(shards)
 
 
@@ -65,10 +65,10 @@ def test_failed_replica_is_not_a_backup_source() -> None:
     [
         (THIRDS, ""),
         (reversed(THIRDS), ""),
-        ([], "no primary that answers has the slots 0-16383"),
-        (THIRDS[1:], "no primary that answers has the slots 0-5460"),
-        (THIRDS[:2], "no primary that answers has the slots 10922-16383"),
-        ([*THIRDS, (7, 7)], "slot 7 is there twice"),
+        ([], "no reachable primary serves slots 0-16383"),
+        (THIRDS[1:], "no reachable primary serves slots 0-5460"),
+        (THIRDS[:2], "no reachable primary serves slots 10922-16383"),
+        ([*THIRDS, (7, 7)], "slot 7 is assigned twice"),
     ],
 )
 def test_slot_gaps_and_overlaps_are_reported(pairs: Any, problem: str) -> None:

@@ -45,7 +45,7 @@ class Cluster:
     def missing(self, name, _before):
         return [f"{name} is down"] if name in self.stopped else []
 
-    def hand_over(self, _name, successor):
+    def switch_over(self, _name, successor):
         self.leader = successor
         self.log.append(self.service)
 
@@ -63,7 +63,7 @@ def test_leaders_move_first_and_etcd_last():
 
 def test_one_refusal_moves_no_leader():
     log = []
-    with pytest.raises(Failed, match="etcd: db1 may not stop now: no quorum"):
+    with pytest.raises(Failed, match="etcd: db1 cannot be stopped now: no quorum"):
         take_down(log, Cluster("etcd", log, objections=["no quorum"]), Cluster("postgresql", log))
     assert log == []
 

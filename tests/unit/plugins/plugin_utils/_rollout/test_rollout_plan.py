@@ -60,7 +60,7 @@ def test_leaders_go_last(request_, hosts):
 @pytest.mark.parametrize(
     ("request_", "changes", "reason"),
     [
-        (Request(), {}, "name the hosts"),
+        (Request(), {}, "select the hosts"),
         (Request(hosts=["db4"]), {}, "no host db4"),
         (Request(zones=["d"]), {}, "no zone d"),
         (Request("etcd", hosts=["web1"]), {}, "no host web1 with etcd"),
@@ -128,7 +128,7 @@ def test_a_switchover_runs_on_the_leader(target, hosts):
 @pytest.mark.parametrize(
     ("service", "target", "changes", "reason"),
     [
-        ("nginx", "", {}, "no leader to move"),
+        ("nginx", "", {}, "no leader to switch over"),
         ("redis", "web1", {}, "not a member"),
         ("redis", "db3", {"db3": host("c", redis=down("x"))}, "not serving on db3"),
         ("redis", "", {"db2": host("b", "refused", redis=LEADER)}, "no reachable member"),
