@@ -82,7 +82,7 @@ class ActionModule(ActionBase):
         return result
 
     def _check_for_lost_secrets(
-        self, store: Store, declared: Mapping[str, Any], variables: Mapping[str, Any], given_up: Collection[str]
+        self, store: Store, declared: Mapping[str, Any], variables: Mapping[str, Any], confirmed: Collection[str]
     ) -> None:
         """Refuse to generate an owner's first secrets if a host already has older ones. Raises SecretsError.
 
@@ -96,7 +96,7 @@ class ActionModule(ActionBase):
         queried = ["site"] if site_ca.OWNER in missing else missing
         hosts = dict.fromkeys(host for owner in queried for host in inventory.host_names(owner, catalogue))
         host_states = lost_secrets.query_hosts(hosts, variables["hostvars"], self._task, self._play_context)
-        reasons = unconfirmed(lost_secrets.losses(host_states, missing, site_ca.OWNER), given_up)
+        reasons = unconfirmed(lost_secrets.losses(host_states, missing, site_ca.OWNER), confirmed)
         if reasons and _missing(store, declared):  # a concurrent first run may have created them
             raise SecretsError("nothing was changed:\n" + "\n".join(reasons))
 

@@ -28,7 +28,8 @@ attributes:
 options:
   state:
     description:
-      - V(started) generates new values for O(secrets), or for all secrets that are due, and resumes unfinished rotations.
+      - V(started) generates new values for O(secrets), or for all secrets that are due, and resumes unfinished
+        rotations.
       - V(entered) runs before a phase is applied to the hosts, and V(finished) after all of them have completed it.
       - V(closed) deletes the old values of retired secrets.
       - V(aborted) reverses rotations. The remaining phases then roll back the new value.

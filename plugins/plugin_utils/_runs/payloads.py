@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Carries what Ansible made of this collection's modules from one run to the next.
+"""Cache the AnsiballZ payloads of this collection's modules between runs.
 
-Ansible follows the imports of each module, and packs all that it needs for the hosts: a third of a second, in each run
-anew. The packages lie in the run's own directory. Here they are kept beside the collection, as bytecode would be, until
-a file of it changes. Where that directory can't be written nothing is kept, and nothing is lost.
+Ansible packs each module with its imports, which takes a third of a second, and keeps the payload only in the run's
+temporary directory. This cache is in the collection's directory, like bytecode, and is valid until a source file
+changes. If that directory is not writable, nothing is cached and the run is unaffected.
 """
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ NAME = re.compile(r"ansible_collections\.holdfast\.platform\.[\w.]+-ZIP_[A-Z]+(-
 
 
 def carry(collection: Path = COLLECTION) -> None:
-    """Give this run the packages of earlier ones, and keep its own when it ends."""
+    """Load the cached payloads into this run, and cache its new payloads at exit."""
     made, kept = Path(C.DEFAULT_LOCAL_TMP, "ansiballz_cache"), collection / ".cache/payloads" / _state(collection)
     copy(kept, made)
     atexit.register(keep, made, kept, os.getpid())
 
 
 def keep(made: Path, kept: Path, process: int) -> None:
-    """Keep new packages, and none of another state of the collection. process: who may; its children may not."""
+    """Cache new payloads and delete outdated ones. process: the only PID that does this, so that forks do not."""
     if os.getpid() == process and copy(made, kept):
         for other in kept.parent.iterdir():
             if other != kept:
@@ -42,7 +42,7 @@ def keep(made: Path, kept: Path, process: int) -> None:
 
 
 def copy(source: Path, target: Path) -> int:
-    """Copy the packages that are not there yet; return how many. Each is there as a whole, or not at all."""
+    """Copy the payloads that the target lacks, each atomically, and return their number."""
     count = 0
     with suppress(OSError):
         for file in source.iterdir():
@@ -56,7 +56,7 @@ def copy(source: Path, target: Path) -> int:
 
 
 def _state(collection: Path) -> str:
-    """What packages follow from: Ansible, Python, and each file that may be a part of them."""
+    """Return the cache key: a hash of the Ansible and Python versions and of every file that a payload may include."""
     state = hashlib.sha256(f"{__version__} {sys.version}".encode())
     for name in ("modules", "module_utils"):
         for file in sorted((collection / "plugins" / name).rglob("*.py")):

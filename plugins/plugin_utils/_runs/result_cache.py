@@ -52,7 +52,7 @@ def new_key() -> str:
 
 
 def store_results(host: str, key: str, answers: Mapping[str, Any]) -> None:
-    """Store a host's cached results, as the host side, module_utils/_host/result_cache.py, returned them for the key."""
+    """Store the results that module_utils/_host/result_cache.py returned for this key on the host."""
     if _cache_directory().is_dir():
         _file(host).touch(mode=0o600)
         _file(host).write_text(json.dumps({"key": key, "answers": answers}), encoding="utf-8")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Loads plugins once, before Ansible forks: each task of each host has a process, which would load them anew."""
+"""Load plugins once, before Ansible forks. Otherwise the process of each task and host would load them again."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def caches() -> None:
 
 @cache
 def up() -> None:
-    """Load what tasks use: plugins of this collection, filters, and the way to hosts."""
+    """Load this collection's plugins, the filters and tests, and the connection, become and shell plugins."""
     caches()
     result_cache.code_digest()
     for kind, found in (("action", loader.action_loader), ("lookup", loader.lookup_loader)):

@@ -44,14 +44,14 @@ def _public(private: str) -> str:
         return ""
 
 
-def was_key_accepted(file: str, status: int, said: str) -> bool:
+def was_key_accepted(file: str, status: int, output: str) -> bool:
     """Return whether the server accepted the key in a file, based on ssh's DEBUG1 output (OpenSSH sshconnect2.c).
 
     Another key may also be accepted, so the exit status alone proves nothing. Raises DeployKeyError if inconclusive.
     """
-    if f"Server accepts key: {file} " in said and status == 0:
+    if f"Server accepts key: {file} " in output and status == 0:
         return True
-    if f"Offering public key: {file} " in said and f"Server accepts key: {file} " not in said:
+    if f"Offering public key: {file} " in output and f"Server accepts key: {file} " not in output:
         return False
-    last = [line for line in said.splitlines() if line.strip() and not line.startswith("debug1: ")][-3:]
+    last = [line for line in output.splitlines() if line.strip() and not line.startswith("debug1: ")][-3:]
     raise DeployKeyError(f"ssh exited with {status} and printed: {' '.join(last) or 'nothing'}")
