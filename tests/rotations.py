@@ -17,9 +17,9 @@ PLAYBOOK = ROOT / "playbooks/rotate.yml"
 PHASES = ("added", "verified", "switched", "drained", "retired")
 #: The output that marks each write to the journal.
 JOURNALED = (
-    "Record the start",
+    "Record the start in the audit log",
     *(f"{what} {phase}" for phase in PHASES for what in ("Enter", "Finish")),
-    "Forget the old values",
+    "Delete the old values",
 )
 #: Writer hosts and their connection lifetimes in seconds. Some reconnect constantly, others keep connections open.
 WRITERS = {"app-c1": (0.5, 8.0), "data-b1": (5.0, 20.0)}

@@ -44,7 +44,7 @@ PLAY = """---
         operation: sleep
         service: etcd
         outcome: succeeded
-        figures:
+        metrics:
           asleep: "{{ seconds | int }}"
           secret: "it is {{ lookup('holdfast.platform.secret', 'pki/root_key') }}"
       run_once: true
@@ -53,7 +53,7 @@ PLAY = """---
     - name: Verify
       ansible.builtin.import_role: {name: holdfast.platform._common, tasks_from: recorded.yml}
       vars: {recorded_service: etcd, recorded_role: holdfast.platform.etcd, recorded_operation: verify}
-      when: verb | default(false) | bool
+      when: run_verify | default(false) | bool
 """
 
 
@@ -95,11 +95,11 @@ def test_successful_run_records_start_and_end_with_secrets_masked(evidence: Evid
 
 
 def test_failed_run_records_the_reason_for_each_host(evidence: Evidence) -> None:
-    result = evidence.play("-e", "seconds=0", "-e", "verb=true")
+    result = evidence.play("-e", "seconds=0", "-e", "run_verify=true")
     assert result.returncode == 2, result.stdout
     last = evidence.records()[-1]
     assert (last["operation"], last["outcome"]) == ("verify", "failed")
-    assert re.search(r"(^|; )app-c1: Check the copies: .* is not there", last["reason"])  # one member checks for all
+    assert re.search(r"(^|; )app-c1: Check the backups: .* does not exist", last["reason"])  # one member checks for all
     assert re.search(r"(^|; )backup-a1: Check the cluster: ", last["reason"])
 
 

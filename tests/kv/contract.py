@@ -39,8 +39,8 @@ ROTATING = Secret(
 )
 
 
-def refused(said: str) -> pytest.RaisesExc[SecretsError]:
-    return pytest.raises(SecretsError, match=re.escape(said))
+def refused(message: str) -> pytest.RaisesExc[SecretsError]:
+    return pytest.raises(SecretsError, match=re.escape(message))
 
 
 def put(server: Server, **secrets: Secret) -> None:
@@ -74,7 +74,7 @@ def test_the_second_of_two_writers_gets_a_conflict(server: Server) -> None:
     put(server, root=ONE)
     slow = store(server)
     with (
-        pytest.raises(ConflictError, match="another run changed it meanwhile"),
+        pytest.raises(ConflictError, match="another run changed it concurrently"),
         slow.transaction("etcd") as entries,
     ):
         entries["slow"] = ONE
@@ -133,19 +133,21 @@ def test_approle(server: Server, tmp_path: Path) -> None:
     server.revoke()  # the token expires mid-run
     assert run.owners() == ["etcd"]
     file.write_text(json.dumps({**server.role(), "secret_id": "wrong"}))
-    with refused("AppRole refuses role_id and secret_id: invalid"):
+    with refused("AppRole rejected role_id and secret_id: invalid"):
         store(server, "", credentials_file=str(file)).read("etcd")
 
 
 def test_a_wrong_token(server: Server) -> None:
-    with refused("permission denied. The token is not valid, or not any more. Nothing was changed"):
+    with refused("permission denied. The token is invalid or has expired. Nothing was changed"):
         store(server, "wrong").read("etcd")
 
 
 def test_a_policy_that_is_too_narrow(server: Server) -> None:
     put(server, root=ONE)
     token = server.token([f"secret/data/{PATH}/other"])
-    message = f"The token is valid, its policies don't allow this: secret/data/{PATH}/* needs create, read and update"
+    message = (
+        f"The token is valid, but its policies do not allow this: secret/data/{PATH}/* needs create, read and update"
+    )
     with refused(message):
         store(server, token).read("etcd")
     with refused(message):
@@ -153,20 +155,23 @@ def test_a_policy_that_is_too_narrow(server: Server) -> None:
 
 
 @pytest.mark.parametrize(
-    ("mount", "said"),
-    [("nowhere", "at 'nowhere' of https://127.0.0.1:"), ("old", "but kv, or one of version 1; `vault secrets enable")],
+    ("mount", "message"),
+    [
+        ("nowhere", "'nowhere' at https://127.0.0.1:"),
+        ("old", "(found kv, or a version 1 engine); create one with `vault secrets enable"),
+    ],
 )
-def test_a_wrong_mount(server: Server, mount: str, said: str) -> None:
-    with refused(said):
+def test_a_wrong_mount(server: Server, mount: str, message: str) -> None:
+    with refused(message):
         store(server, server.token(["*"]), mount=mount).read("etcd")
-    with refused(said), store(server, server.token(["*"]), mount=mount).transaction("etcd") as entries:
+    with refused(message), store(server, server.token(["*"]), mount=mount).transaction("etcd") as entries:
         entries["root"] = ONE
 
 
 def test_a_deleted_entry_is_not_treated_as_empty(server: Server) -> None:
     put(server, root=ONE)
     server.delete(f"{PATH}/etcd")
-    with refused("version 1 was deleted; nothing was changed. Bring it back with `vault kv undelete -mount=secret"):
+    with refused("version 1 was deleted; nothing was changed. Restore it with `vault kv undelete -mount=secret"):
         store(server).read("etcd")
     with refused("version 1 was deleted"), store(server).transaction("etcd"):
         pass
@@ -176,7 +181,7 @@ def test_an_untrusted_certificate(server: Server) -> None:
     vault_kv._cache.clear()
     token = server.token(DATA)
     run = vault_kv.VaultKV(vault_kv.Settings.of({"url": server.url}, "lab"), {"VAULT_TOKEN": token})
-    with refused("the server's certificate is not one that secrets_kv.ca_file vouches for"):
+    with refused("the server's certificate cannot be verified with secrets_kv.ca_file"):
         run.read("etcd")
 
 
@@ -184,15 +189,15 @@ def test_a_sealed_server(server: Server) -> None:
     put(server, root=ONE)
     run = store(server)
     server.seal()
-    with refused("the server is sealed, or can't work; `vault status` tells"):
+    with refused("the server is sealed or out of service; check `vault status`"):
         run.read("etcd")
 
 
 def test_a_server_that_stops_during_a_write(server: Server) -> None:
     put(server, root=ONE)
     run = store(server)
-    with refused("It went away while the entry was written: "), run.transaction("etcd") as entries:
+    with refused("The server became unavailable during the write: "), run.transaction("etcd") as entries:
         entries["new"] = ONE
         server.stop()
-    with refused("the server does not answer: Connection refused"):
+    with refused("the server does not respond: Connection refused"):
         run.owners()

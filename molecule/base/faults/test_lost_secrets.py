@@ -26,7 +26,7 @@ def test_deployed_site_gets_no_new_secrets(lab: RunningLab, tmp_path: Path) -> N
     for options in ([], ["--check"], ["--limit", host]):
         status, output = run(*options)
         assert status == 2, output
-        assert "so this site lives" in output
+        assert "so this site is already deployed" in output
         assert not lost.exists()
     match = re.search(r"site_confirm_data_loss=(secrets/[0-9a-f]{12}) ", output)
     assert match, output

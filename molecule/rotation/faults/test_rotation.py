@@ -49,7 +49,7 @@ def test_killed_rotation_resumes(rotation: Rotation) -> None:
         for phase, task in (
             ("added", "Finish"),
             ("switched", "Apply the configuration"),
-            ("retired", "Accept what is"),
+            ("retired", "Reconcile the users with the current and new passwords"),
         ):
             rotation.killed(",".join(ALL_SECRETS), within(phase, task), after=0.5)
         result = rotation.rotate(",".join(ALL_SECRETS))
@@ -73,9 +73,9 @@ def test_a_second_controller_is_refused(rotation: Rotation, lab: RunningLab, tmp
         output = first.stdout.read()
     assert first.returncode == 0, output
     assert same_backend.returncode != 0
-    assert "is at work on its rotation" in same_backend.stdout, same_backend.stdout[-3000:]
+    assert "is already rotating it" in same_backend.stdout, same_backend.stdout[-3000:]
     assert other.returncode != 0
-    assert "is at work on a rotation, for another" in other.stdout, other.stdout[-3000:]
+    assert "is running a rotation, and its lease on this host expires in" in other.stdout, other.stdout[-3000:]
 
 
 @pytest.mark.full
@@ -95,8 +95,8 @@ def test_rotation_waits_for_sessions_of_old_user(rotation: Rotation, lab: Runnin
         time.sleep(3)
         result = rotation.rotate(APP, postgresql_rotation_drain=0)
         assert result.returncode != 0
-        assert f"{user} 1 times from" in result.stdout, result.stdout[-3000:]
-        assert "(psql) at the pooler" in result.stdout
+        assert f"{user} with 1 connection(s) from" in result.stdout, result.stdout[-3000:]
+        assert "(psql) to the pooler" in result.stdout
         listed = lab.play(ROOT / "playbooks/secrets.yml")
         assert "'switched' done, 'drained' next" in listed.stdout
     finally:
@@ -120,10 +120,10 @@ def test_abort_after_each_phase_restores_old_values(rotation: Rotation) -> None:
             assert rotation.current_credentials(*ALL_SECRETS) == before, point
             for secret, credential in before.items():
                 assert rotation.can_log_in("data-a1", secret, *credential), f"{secret} at '{point}'"
-    rotation.killed(",".join(ALL_SECRETS), within("retired", "Make sure that the old values"))
+    rotation.killed(",".join(ALL_SECRETS), within("retired", "Verify that the old credentials are rejected"))
     result = rotation.rotate(",".join(ALL_SECRETS), rotate_abort=True)
     assert result.returncode != 0
-    assert "the old value is refused already" in result.stdout
+    assert "the old value is already rejected" in result.stdout
     assert rotation.rotate(",".join(ALL_SECRETS)).returncode == 0
 
 
@@ -152,7 +152,7 @@ def test_etcd_token_key_rotation(rotation: Rotation, lab: RunningLab) -> None:
     secret = "etcd/token"
     old = lab.secret(secret)
     with rotation.clients("rotation-token"):
-        rotation.killed(secret, within("switched", "Run the member"), after=4)
+        rotation.killed(secret, within("switched", "Start or restart the member"), after=4)
         result = rotation.rotate(secret)
         assert result.returncode == 0, result.stdout[-3000:]
     new = lab.secret(secret)
@@ -164,18 +164,19 @@ def test_etcd_token_key_rotation(rotation: Rotation, lab: RunningLab) -> None:
 
 
 #: Tasks between two journal writes, for both service and application credentials.
+#: The first task with the name counts: roles run in the order etcd, postgresql, credentials.
 BETWEEN = [
-    ("added", "Keep other controllers out"),
-    ("added", "Accept what is used"),
-    ("verified", "Try the new values"),
-    ("switched", "Accept what is used"),
+    ("added", "Lock out other controllers"),
+    ("added", "Reconcile the users with the current and new passwords"),
+    ("verified", "Test the new credentials from this host"),
+    ("switched", "Reconcile the users with the current and new passwords"),
     ("switched", "Apply the configuration"),
-    ("switched", "Run the member"),
-    ("switched", "Lay down what the programs"),
-    ("drained", "Wait until nobody uses"),
-    ("drained", "Log in with the new values"),
-    ("retired", "Accept what is used"),
-    ("retired", "Make sure that the old values"),
+    ("switched", "Start or restart the member"),
+    ("switched", "Write the application credential files"),
+    ("drained", "Wait until no client is connected as an old user"),
+    ("drained", "Log in with the new credentials from this member"),
+    ("retired", "Reconcile the users with the current and new passwords"),
+    ("retired", "Verify that the old credentials are rejected"),
 ]
 
 

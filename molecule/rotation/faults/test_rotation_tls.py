@@ -51,7 +51,7 @@ given = json.loads(sys.stdin.readline())
 tls = ssl.create_default_context(cafile="/etc/holdfast/ca.crt")
 tls.load_cert_chain("/etc/holdfast/pki/etcd/etcd.crt", "/etc/holdfast/pki/etcd/etcd.key")
 
-def ask(connection):
+def probe(connection):
     connection.request("GET", "/health")
     answer = connection.getresponse()
     answer.read()
@@ -62,14 +62,15 @@ sql.autocommit = True
 cursor = sql.cursor()
 cursor.execute("SELECT pg_backend_pid()")
 etcd = http.client.HTTPSConnection(given["to"], 2379, context=tls, timeout=60)
-before = ask(etcd)
+before = probe(etcd)
 patroni = tls.wrap_socket(socket.create_connection((given["to"], 8008), 60), server_hostname=given["to"])
-patroni.sendall(b"GET /liveness HTTP/1.0\r\n")  # a request that has begun
+patroni.sendall(b"GET /liveness HTTP/1.0\r\n")  # an unfinished request
 print("open", before[0], flush=True)
 sys.stdin.readline()
 cursor.execute("SELECT 2")
 patroni.sendall(b"\r\n")
-print(json.dumps([cursor.fetchone()[0], ask(etcd) == before, patroni.recv(100).decode().split("\r\n")[0]]), flush=True)
+results = [cursor.fetchone()[0], probe(etcd) == before, patroni.recv(100).decode().split("\r\n")[0]]
+print(json.dumps(results), flush=True)
 """
 
 
@@ -246,7 +247,7 @@ def test_intermediate_rotation_does_not_affect_clients(lab: RunningLab) -> None:
 def test_killed_ca_rotation_resumes(lab: RunningLab) -> None:
     before = read_ca_secrets(lab)["root_certificate"].current
     with writing(lab, "rotation-ca-killed"):
-        for point in ("Run the member", "Finish switched", "Enter retired"):
+        for point in ("Start or restart the member", "Finish switched", "Enter retired"):
             lab.play_and_kill(PLAYBOOK, *rotation_options("pki/ca"), when=point)
         result = rotate(lab, "pki/ca")
         assert result.returncode == 0, result.stdout[-3000:]

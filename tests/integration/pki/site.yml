@@ -1,13 +1,13 @@
 ---
-# Secrets and certificates of one service as a role has them, with what the tests change as variables.
+# The secrets and certificates of one service, set up as in a role. The tests control it through variables.
 - name: Prepare the secrets
   hosts: all
   gather_facts: false
   tasks:
-    - name: Create the secrets that are missing
+    - name: Generate the missing secrets
       holdfast.platform.secrets:
         extra: "{{ test_extra | default({}) }}"
-        confirm_data_loss: "{{ test_give_up | default([]) }}"
+        confirm_data_loss: "{{ test_confirm_data_loss | default([]) }}"
 
     - name: Read a secret on every host
       ansible.builtin.set_fact:
@@ -27,7 +27,7 @@
         effects: "{{ test_effects | default({}) }}"
       environment: "{{ test_environment | default({}) }}"
 
-    - name: Hand a secret to a module and to a file as a role does
+    - name: Write a secret to a file, as a role does
       ansible.builtin.copy:
         content: "{{ lookup('holdfast.platform.secret', 'etcd/root') }}"
         dest: /root/secret
@@ -40,14 +40,14 @@
     - name: Run a unit that holds the certificate in memory
       when: test_unit | default(false)
       block:
-        - name: Apply its configuration
+        - name: Apply the unit's configuration
           holdfast.platform.bundle:
             name: etcd
             root: "{{ playbook_dir }}/bundle"
             defaults: {unit: pki-test.service, effect: restart}
           register: test_bundle
 
-        - name: Run it
+        - name: Start or reload the unit
           holdfast.platform.member:
             service: etcd
             units: [pki-test.service]

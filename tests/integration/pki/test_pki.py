@@ -36,14 +36,14 @@ CERTIFICATES = {
     "peer": {"owner": "nobody", "group": "nogroup", "usage": ["server", "client"]},
 }
 BROKEN = [
-    ("openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out etcd.key", "made for another key"),
+    ("openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out etcd.key", "issued for another key"),
     # If the key is lost, its certificate is removed before the new key is written.
     ("rm etcd.key", "missing"),
     ("echo broken > etcd.key", "missing"),
     ("rm etcd.crt", "missing"),
     ("head -c 300 etcd.crt > x; mv x etcd.crt", "unreadable"),
     ("cp /etc/shadow etcd.crt", "unreadable"),
-    ("cp peer.crt etcd.crt", "made for another key"),
+    ("cp peer.crt etcd.crt", "issued for another key"),
     ("ln -sf /nowhere etcd.crt", "missing"),
 ]
 """Commands that damage a certificate's files, each with the expected reason for reissuing the certificate."""
@@ -178,10 +178,10 @@ def test_check_mode_writes_nothing_and_first_run_is_idempotent(fresh: None) -> N
     assert len(digests) == 1, "a placeholder is the same for all hosts of a run"
 
     first = play()
-    creation = next(iter(first.results["Create the secrets that are missing"].values()))
-    assert creation["created"] == next(iter(dry_run.results["Create the secrets that are missing"].values()))["created"]
+    creation = next(iter(first.results["Generate the missing secrets"].values()))
+    assert creation["created"] == next(iter(dry_run.results["Generate the missing secrets"].values()))["created"]
     assert {"etcd/root", "pki/root_key", "postgresql/superuser"} <= set(creation["created"])
-    assert len(first.results["Create the secrets that are missing"]) == 1, "once, not once for each host"
+    assert len(first.results["Generate the missing secrets"]) == 1, "once, not once for each host"
     assert first.certificate()["round_trips"] == 2
     for host in HOSTS:
         for name in CERTIFICATES:
@@ -220,9 +220,9 @@ def test_mtls_accepts_members_and_rejects_clients_without_certificate(issued: No
 @pytest.mark.full
 def test_certificates_are_renewed_when_due_and_keep_their_key(issued: None) -> None:
     """On a busy machine, a 30-second certificate may expire before the run that should renew it early."""
-    renewal_reasons = {"two thirds of its life are over", "expired"}
+    renewal_reasons = {"two thirds of its lifetime have passed", "expired"}
     key, old = fingerprint("data-a1", "etcd.key"), fingerprint("data-a1", "etcd.crt")
-    assert set(play(test_lifetime="30s").reasons().values()) == {"lives longer than wanted"}
+    assert set(play(test_lifetime="30s").reasons().values()) == {"lifetime is longer than configured"}
     short = fingerprint("data-a1", "etcd.crt")
     assert short != old
     time.sleep(21)
@@ -273,7 +273,7 @@ def test_certificate_is_reissued_when_declared_names_change(issued: None) -> Non
     assert run.reasons() == {"etcd": "lacks the names kv.lab.internal", "peer": ""}
     assert "DNS:kv.lab.internal" in on("data-a1", f"openssl x509 -in {DIRECTORY}/etcd.crt -noout -ext subjectAltName")
     reverted = play()
-    assert reverted.reasons() == {"etcd": "has names that are not wanted: kv.lab.internal", "peer": ""}
+    assert reverted.reasons() == {"etcd": "has unexpected names: kv.lab.internal", "peer": ""}
 
 
 def test_new_ca_needs_confirmation_and_reissues_all_certificates(issued: None) -> None:
@@ -281,7 +281,7 @@ def test_new_ca_needs_confirmation_and_reissues_all_certificates(issued: None) -
     confirmation = re.search(r"site_confirm_data_loss=(secrets/[0-9a-f]{12}) ", play(fails=True).output)
     assert confirmation
     assert not (HOME / "secrets" / "pki.yml").exists()
-    run = play(test_give_up=confirmation[1])
+    run = play(test_confirm_data_loss=confirmation[1])
     assert set(run.reasons().values()) == {"issued by another CA"}
     assert f"{DIRECTORY}/ca.crt" in run.certificate()["paths"]
     assert_pair("data-a1", "etcd")
@@ -312,7 +312,7 @@ def test_missing_owner_or_openssl_fails_only_outside_check_mode(fresh: None) -> 
     )
     assert dry_run.reasons() == {"etcd": "the host has no key yet"}
     failed = play(fails=True, test_certificates=later, test_directory="/etc/holdfast/later")
-    assert "the key belongs to not-yet:not-yet, and this host has no such user or group" in failed.output
+    assert "the key belongs to not-yet:not-yet, but this host has no such user or group" in failed.output
     on("data-a1", "test ! -e /etc/holdfast/later")
     failed = play(fails=True, test_environment=empty_path, test_directory="/etc/holdfast/later")
     assert "openssl" in failed.certificate()["msg"]
@@ -410,10 +410,10 @@ def test_run_killed_at_any_point_leaves_valid_files_and_resumes(fresh: None, poi
 @pytest.mark.parametrize(
     ("corrupt", "message"),
     [
-        (lambda _: (HOME / "vault-password").write_text("wrong"), "none of the vault passwords opens it"),
+        (lambda _: (HOME / "vault-password").write_text("wrong"), "none of the vault passwords decrypts it"),
         (lambda _: (HOME / "vault-password").unlink(), "secrets_vault_password_file: "),
-        (lambda secrets: os.truncate(secrets / "etcd.yml", 300), "was cut off"),
-        (lambda secrets: os.truncate(secrets / "etcd.yml", 0), "was cut off"),
+        (lambda secrets: os.truncate(secrets / "etcd.yml", 300), "was truncated"),
+        (lambda secrets: os.truncate(secrets / "etcd.yml", 0), "was truncated"),
         (lambda secrets: (secrets / "etcd.yml").write_text("root: {current: x}\n"), "is not an Ansible Vault file"),
     ],
 )
@@ -447,7 +447,9 @@ def test_full_controller_disk_leaves_secrets_unchanged(issued: None) -> None:
             while True:
                 ballast.write(bytes(1024))
         failed = play(fails=True, test_extra={"etcd": {"another": {"length": 4096}}})
-        assert "etcd.yml: can't be written, what was there is unchanged: No space left on device" in failed.output
+        assert (
+            "etcd.yml: cannot be written, the previous contents are unchanged: No space left on device" in failed.output
+        )
         assert {path.name: path.read_bytes() for path in secrets.iterdir() if path.suffix == ".yml"} == original
         assert not list(secrets.glob(".*.tmp"))
         (secrets / "ballast").unlink()
@@ -466,7 +468,7 @@ def test_full_host_disk_leaves_certificate_files_unchanged(issued: None) -> None
         assert "No space left on device" in failed.certificate()["msg"]
         assert [fingerprint("data-a1", file) for file in ("etcd.key", "etcd.crt", "ca.crt")] == before
         on("data-a1", f"rm {DIRECTORY}/ballast")
-        assert play(test_lifetime="60d").reasons()["etcd"] == "lives longer than wanted"
+        assert play(test_lifetime="60d").reasons()["etcd"] == "lifetime is longer than configured"
         assert_pair("data-a1", "etcd")
     finally:
         on("data-a1", f"umount {DIRECTORY}")
@@ -475,12 +477,12 @@ def test_full_host_disk_leaves_certificate_files_unchanged(issued: None) -> None
 @pytest.mark.parametrize(
     ("variables", "message"),
     [
-        ({"test_secret": "etcd/rot"}, "nothing declares it: add secrets.rot to roles/etcd/meta/service.yml"),
-        ({"test_secret": "etcd"}, "'etcd' is no secret; write <owner>/<name>"),
-        ({"test_certificates": {"ca": {}}}, "certificates.ca: use lower-case letters"),
-        ({"test_effects": {"a.service": "stop"}}, "effects.a.service: is 'stop', it has to be reload or restart"),
-        ({"test_lifetime": "soon"}, "lifetime: 'soon' is not a span of time"),
-        ({"test_extra": {"etcd": {"root": {}}}}, "extra.etcd.root: roles/etcd/meta/service.yml declares it already"),
+        ({"test_secret": "etcd/rot"}, "it is not declared: add secrets.rot to roles/etcd/meta/service.yml"),
+        ({"test_secret": "etcd"}, "'etcd' is not a secret path; use <owner>/<name>"),
+        ({"test_certificates": {"ca": {}}}, "certificates.ca: use lowercase letters"),
+        ({"test_effects": {"a.service": "stop"}}, "effects.a.service: is 'stop', but must be reload or restart"),
+        ({"test_lifetime": "soon"}, "lifetime: 'soon' is not a duration"),
+        ({"test_extra": {"etcd": {"root": {}}}}, "extra.etcd.root: roles/etcd/meta/service.yml already declares it"),
         ({"test_extra": {"etcd": {"x": {"size": 1}}}}, "extra.etcd.x: unknown key 'size'"),
     ],
 )

@@ -55,11 +55,11 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
 def test_server_killed_during_a_write_restarts_with_the_old_state(server: Vault) -> None:
     put(server, root=ONE, app=ROTATING)
     backend = store(server)
-    with refused("It went away while the entry was written"), backend.transaction("etcd") as secrets:
+    with refused("The server became unavailable during the write"), backend.transaction("etcd") as secrets:
         secrets["new"] = ONE
         server.stop()
     server.start()
-    with refused("the server is sealed, or can't work"):
+    with refused("the server is sealed or out of service"):
         backend.read("etcd")
     server.unseal()
     assert store(server).read("etcd") == {"root": ONE, "app": ROTATING}

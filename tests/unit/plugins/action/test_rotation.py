@@ -117,7 +117,7 @@ def phase(name: str) -> tuple[dict[str, str], dict[str, str]]:
     return {"state": "entered", "phase": name}, {"state": "finished", "phase": name}
 
 
-BEGIN = {"state": "begun", "secrets": ["shop/app"]}
+BEGIN = {"state": "started", "secrets": ["shop/app"]}
 
 
 def test_lookups_follow_each_phase_of_a_complete_rotation(site: Site) -> None:
@@ -127,7 +127,7 @@ def test_lookups_follow_each_phase_of_a_complete_rotation(site: Site) -> None:
     assert site.secret == Secret(new, site.secret.created, policy=Policy(rotation="alternate"), slot="b")
     assert len(results) == 12, output
     names = [
-        "begun",
+        "started",
         *(
             f"{state} {name}"
             for name in ("added", "verified", "switched", "drained", "retired")
@@ -160,7 +160,7 @@ def test_lookups_follow_each_phase_of_a_complete_rotation(site: Site) -> None:
     assert at_retired["users"] == [{"name": "pool", "former": "old-password"}, {"name": "pool_b", "password": new}]
     assert by_step["closed"]["users"] == [{"name": "pool"}, {"name": "pool_b", "password": new}]
     assert (at_added["others"], at_retired["others"], by_step["closed"]["others"]) == ([new], ["old-password"], [])
-    assert [step for step in by_step if by_step[step]["rotating"]] == ["begun", "entered added"]
+    assert [step for step in by_step if by_step[step]["rotating"]] == ["started", "entered added"]
     for step in by_step:
         before = step in names[:5]
         assert by_step[step]["used"][0]["user"] == ("app_a" if before else "app_b"), step
@@ -182,11 +182,11 @@ def test_lookups_follow_each_phase_of_a_complete_rotation(site: Site) -> None:
 def test_secrets_of_a_lost_host_are_rotated_or_reported_as_manual(site: Site) -> None:
     with site.store.transaction("pki") as stored:
         fill_authority(stored, "north", datetime.now(UTC))
-    results, output = site.run({"state": "begun", "lost": "db1"})
+    results, output = site.run({"state": "started", "lost": "db1"})
     started = [line["secret"] for line in results[0]["result"]["rotations"]]
     assert started == [f"pki/{n}_{p}" for n in ("intermediate", "root") for p in ("certificate", "key")] + ["shop/app"]
-    assert "db1 knows shop/salt as well, which only a person can change" in " ".join(output.split())
-    assert "this inventory has no such host" in site.run({"state": "begun", "lost": "db2"})[1]
+    assert "db1 also had access to shop/salt, which you must change manually" in " ".join(output.split())
+    assert "db2: is not in this inventory" in site.run({"state": "started", "lost": "db2"})[1]
 
 
 def test_interrupted_rotation_is_resumed_by_the_next_run(site: Site) -> None:
@@ -212,7 +212,7 @@ def test_second_controller_is_refused_unless_it_breaks_the_lock(site: Site) -> N
     before = site.secret
     results, output = site.run(BEGIN)
     assert not results
-    assert "shop/app: bob@desk, process 1 is at work on its rotation, phase after 'prepared'" in output
+    assert "shop/app: bob@desk, process 1 is already rotating it, in the phase after 'prepared'" in output
     assert site.secret == before
     results, _ = site.run({**BEGIN, "take_over": True})
     assert results[0]["result"]["changed"]
@@ -233,16 +233,16 @@ def test_check_mode_writes_nothing_and_rejects_unrotatable_secrets(site: Site) -
     results, output = site.run(BEGIN, phase("added")[0], check=True)
     assert results[0]["result"]["changed"], output
     assert site.secret == before
-    results, output = site.run({"state": "begun", "secrets": ["shop/salt"]}, check=True)
+    results, output = site.run({"state": "started", "secrets": ["shop/salt"]}, check=True)
     assert not results
-    assert "shop/salt: is never rotated (rotation: none); what can be rotated: shop/app" in output
+    assert "shop/salt: is never rotated (rotation: none); secrets that can be rotated: shop/app" in output
 
 
 def test_listing_shows_rotation_progress_without_secret_values(site: Site) -> None:
     results, _ = site.run(BEGIN, {"state": "listed"})
     result = results[1]["result"]
     assert [line["secret"] for line in result["rotations"]] == ["shop/app", "shop/salt"]
-    assert result["table"][0].split() == ["secret", "kind", "age", "next", "rotation", "under", "way"]
+    assert result["table"][0].split() == ["secret", "kind", "age", "next", "rotation", "in", "progress"]
     assert "'prepared' done, 'added' next" in result["table"][1]
     assert "old-password" not in json.dumps(result)
 
@@ -251,19 +251,19 @@ def test_ca_keys_and_certificates_rotate_and_roll_back_together(site: Site) -> N
     with site.store.transaction("pki") as stored:
         fill_authority(stored, "lab", datetime.now(UTC))
     before = dict(site.store.read("pki"))
-    begin = {"state": "begun", "secrets": ["pki/ca"]}
+    begin = {"state": "started", "secrets": ["pki/ca"]}
     assert site.run(begin, check=True)[0][0]["result"]["changed"]
     assert site.store.read("pki") == before
-    results, output = site.run({"state": "begun", "secrets": ["pki/root_key"]})
+    results, output = site.run({"state": "started", "secrets": ["pki/root_key"]})
     assert not results
-    assert "pki/root_key: is a part of the CA; name pki/ca or pki/intermediate to rotate it" in output
+    assert "pki/root_key: is part of the CA; specify pki/ca or pki/intermediate to rotate it" in output
     site.run(begin, *phase("added"))
     started = dict(site.store.read("pki"))
-    site.run(begin, {"state": "begun", "due": True}, *phase("verified"), phase("switched")[0])
+    site.run(begin, {"state": "started", "due": True}, *phase("verified"), phase("switched")[0])
     after = site.store.read("pki")
     assert {name: secret.current for name, secret in after.items()} == {n: s.next for n, s in started.items()}
     assert {name: secret.previous for name, secret in after.items()} == {n: s.current for n, s in before.items()}
-    results, output = site.run({"state": "begun", "secrets": ["pki/intermediate"]})
+    results, output = site.run({"state": "started", "secrets": ["pki/intermediate"]})
     assert not results
     assert "pki/intermediate: a rotation of pki/root_certificate, " in output
     steps = [step for name in ("switched", "drained", "retired") for step in phase(name)]

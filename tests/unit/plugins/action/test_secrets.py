@@ -35,14 +35,16 @@ INI = "[etcd]\ndb1 zone=a ansible_connection=local\n\n[all:vars]\nansible_become
         pytest.param(
             f"{INI}site_domain=north.example.org  # ours\nredis_group=caches  # theirs\n",
             [
-                'inventory: redis_group ("caches  # theirs"): has a comment, which an INI file takes for a part of the '
-                "value; write the comment on a line of its own",
-                'inventory: site_domain ("north.example.org  # ours"): no domain; write the name alone',
+                'inventory: redis_group ("caches  # theirs"): has a comment, which an INI file treats as part of the '
+                "value; move the comment to its own line",
+                'inventory: site_domain ("north.example.org  # ours"): not a valid domain; write only the name',
             ],
             id="inline comment",
         ),
         pytest.param(
-            f"\ufeff# Ours\n{INI}", ["hosts.ini: the file: begins with a byte-order mark; save it without"], id="BOM"
+            f"\ufeff# Ours\n{INI}",
+            ["hosts.ini: the file: starts with a byte-order mark; save the file without it"],
+            id="BOM",
         ),
         pytest.param(
             f"{INI}base_users={{'eve': {{'sudo': 'no'}}}}\nbase_audit={{{{ 'perhaps' | lower }}}}\n",

@@ -94,15 +94,17 @@ def test_secrets_are_imported_and_moved_between_backends(site: Site) -> None:
     assert "shop/app alternate 0 d" in site.play("secrets")
     # A conflicting value is reported and the entire import is refused, until replacement is requested.
     file = site.write(etcd={"root": "hunter2"}, shop={"app": "hunter4"})
-    assert "shop/app: there already, with another value" in site.play("secrets_import", fails=True, **import_vars)
+    assert "shop/app: already set to a different value" in site.play("secrets_import", fails=True, **import_vars)
     site.play("secrets_import", **import_vars, secrets_import_replace=True)
     site.write(etcd={"rot": "hunter5"})
-    assert "etcd/rot: no secret of this site. Known are base/" in site.play("secrets_import", fails=True, **import_vars)
+    assert "etcd/rot: not a secret of this site. Declared: base/" in site.play(
+        "secrets_import", fails=True, **import_vars
+    )
     # Move to the KV server: preview in check mode, then copy, verify and use the secrets.
     site.play("secrets_move", "--check", secrets_move_to="kv")
     assert site.server.entries == {}
     output = site.play("secrets_move", secrets_move_to="kv", secrets_move_remove=True)
-    assert "Set secrets_backend: kv. Until then, runs go on using 'files'" in output
+    assert "Set secrets_backend: kv. Until then, runs still use 'files'" in output
     assert list((site.directory / "secrets").glob("*.yml")) == []
     kv_backend = store(site.server)
     assert kv_backend.read("etcd")["root"].current == "hunter2"

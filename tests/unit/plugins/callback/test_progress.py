@@ -33,28 +33,28 @@ TASKS = """
   ansible.builtin.command: "/bin/echo {{ item }}"
   loop: [one, two]
   changed_when: item == 'two'
-- name: Hide it
+- name: Run with no_log
   ansible.builtin.command: /bin/echo CONFIDENTIAL
   no_log: true
 - name: Write a file
   ansible.builtin.copy: {content: "hello\\n", dest: "{{ directory }}/{{ inventory_hostname }}", mode: '0644'}
-- name: Say a word
+- name: Print a message
   ansible.builtin.debug: {msg: "good morning {{ inventory_hostname }}"}
 - name: Rescue
   block:
-    - name: Break for a moment
+    - name: Fail temporarily
       ansible.builtin.fail: {msg: broken}
   rescue:
-    - name: Mend
+    - name: Recover
       ansible.builtin.ping:
 - name: Run on the controller
   ansible.builtin.command: /bin/true
   changed_when: false
   delegate_to: localhost
-- name: Break for good
+- name: Fail permanently
   ansible.builtin.command: sh -c 'echo the reason >&2; exit 3'
   when: inventory_hostname == 'two'
-- name: Break in secret
+- name: Fail with no_log
   ansible.builtin.command: sh -c 'echo CONFIDENTIAL; exit 3'
   no_log: true
   when: inventory_hostname == 'two'
@@ -108,8 +108,8 @@ def test_output_without_a_terminal_is_plain_and_honors_no_log(site: Path) -> Non
         "== demo: Converge demo\n",
         "  changed      one  Change items: two\n",
         "+hello\n",
-        "      good morning one\n",
-        "  failed       two  Break for good\n",
+        "  message      one  Print a message\n      good morning one\n",
+        "  failed       two  Fail permanently\n",
         "      | the reason\n",
         "/roles/demo/tasks/main.yml:",
         "  unreachable  three  Change something\n",
@@ -119,7 +119,7 @@ def test_output_without_a_terminal_is_plain_and_honors_no_log(site: Path) -> Non
     assert "\033" not in out
     assert "invocation" not in out
     table = out[out.rindex("service ") :].splitlines()
-    assert "UNREACHABLE three (Change something); FAILED two (Break for good)" in table[1]
+    assert "UNREACHABLE three (Change something); FAILED two (Fail permanently)" in table[1]
     statistics = json.loads((site / "stats.json").read_text())
     # echo, two items, secret, copy (2), ping
     assert statistics["services"]["demo"]["round_trips"] == {"one": 7, "two": 8, "three": 0}
@@ -131,6 +131,30 @@ def test_verbose_check_mode_shows_results_and_honors_no_log(site: Path) -> None:
     assert "== demo: Converge demo (check mode)" in out
     assert '"ping": "pong"' in out
     assert "CONFIDENTIAL" not in out
+
+
+@pytest.mark.parametrize(
+    ("variables", "written"),
+    [
+        (["HOLDFAST_STATS_FILE"], "HOLDFAST_STATS_FILE"),
+        (["HOLDFAST_FIGURES"], "HOLDFAST_FIGURES"),
+        (["HOLDFAST_FIGURES", "HOLDFAST_STATS_FILE"], "HOLDFAST_STATS_FILE"),
+    ],
+    ids=["current", "deprecated", "both"],
+)
+def test_statistics_file_is_set_by_the_current_or_deprecated_variable(
+    site: Path, variables: list[str], written: str
+) -> None:
+    (site / "roles/demo/tasks/main.yml").write_text("- ansible.builtin.command: /bin/true\n")
+    base = {name: value for name, value in environment(site).items() if name != "HOLDFAST_STATS_FILE"}
+    files = {name: str(site / f"{name}.json") for name in variables}
+    result = subprocess.run(
+        command("--limit", "one"), cwd=site, env=base | files, capture_output=True, text=True, check=False, timeout=120
+    )
+    assert result.returncode == 0, result.stdout + result.stderr
+    (file,) = site.glob("*.json")
+    assert file.stem == written
+    assert json.loads(file.read_text())["services"]["demo"]["changed"] == 1
 
 
 def test_a_terminal_shows_the_running_task(site: Path) -> None:

@@ -19,5 +19,5 @@ def test_api_key_is_named_after_its_host_and_file() -> None:
 
 
 def test_api_key_requires_a_secret_with_alternating_users() -> None:
-    with pytest.raises(SecretsError, match="elasticsearch/shop: an API key changes with its user"):
+    with pytest.raises(SecretsError, match="elasticsearch/shop: an API key is rotated with its user"):
         api_key_declaration("app-c1", ENTRY, Secret("x", "", policy=Policy(rotation="replace")))

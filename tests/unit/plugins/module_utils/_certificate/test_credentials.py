@@ -69,20 +69,20 @@ def test_entry_is_parsed_and_repr_hides_the_password() -> None:
 @pytest.mark.parametrize(
     ("entries", "message"),
     [
-        ([{**ENTRY, "path": "etc/app"}], r"credentials\[0\].path: 'etc/app' has to begin with /"),
+        ([{**ENTRY, "path": "etc/app"}], r"credentials\[0\].path: 'etc/app' must start with /"),
         ([{**ENTRY, "content": "$passwort"}], r"credentials\[0\].content: 'passwort' has no value"),
         ([{**ENTRY, "content": "a $"}], r"credentials\[0\].content: "),
-        ([ENTRY, ENTRY], r"credentials\[1\].path: /etc/app/db.json is given twice"),
-        ([{**ENTRY, "api_key": KEY}], r"credentials\[0\].api_key: postgresql/app is no login at Elasticsearch"),
-        ([{**ENTRY, "api_key": {**KEY, "expiration": "90 days"}, "login": SEARCH}], "'90 days' is no time"),
+        ([ENTRY, ENTRY], r"credentials\[1\].path: /etc/app/db.json is listed twice"),
+        ([{**ENTRY, "api_key": KEY}], r"credentials\[0\].api_key: postgresql/app is not an Elasticsearch login"),
+        ([{**ENTRY, "api_key": {**KEY, "expiration": "90 days"}, "login": SEARCH}], "'90 days' is not a duration"),
         ([{**ENTRY, "api_key": KEY, "login": SEARCH, "path": None}], r"credentials\[0\].path: is missing"),
         (
             [{**ENTRY, "api_key": KEY, "login": SEARCH, "content": "$id"}],
-            r"credentials\[0\].content: has to hold \$enc",
+            r"credentials\[0\].content: must contain \$enc",
         ),
         (
             [{**ENTRY, "api_key": KEY, "login": SEARCH, "content": "$password"}],
-            "may hold \\$id, \\$api_key, \\$encoded",
+            "allowed are \\$id, \\$api_key, \\$encoded",
         ),
     ],
 )
@@ -129,7 +129,7 @@ def test_temporary_file_of_a_killed_run_does_not_block_the_write(tmp_path: Path)
 def test_unknown_owner_fails_except_in_check_mode(tmp_path: Path) -> None:
     cred = credential(tmp_path, owner="no_such_user_here")
     assert write([cred], check=True) == [cred]
-    with pytest.raises(Failed, match="owner and group have to exist"):
+    with pytest.raises(Failed, match="the owner and group must exist"):
         write([cred], check=False)
 
 
@@ -186,18 +186,18 @@ class FakeKeys:
     """A fake of the API keys that `_elasticsearch/keys.py` manages for a credential file."""
 
     def __init__(self, key: dict[str, str] | None) -> None:
-        self.key, self.left = key, ""
+        self.key, self.kept = key, ""
 
     def get(self) -> tuple[dict[str, str], bool]:
         if self.key is None:
             raise Failed("this user may not make API keys")
         return self.key, False
 
-    def held(self) -> dict[str, str]:
+    def stored_key(self) -> dict[str, str]:
         return self.key or {}
 
-    def leave(self, used: str) -> bool:
-        self.left = used
+    def expire_others(self, used: str) -> bool:
+        self.kept = used
         return False
 
 
@@ -222,14 +222,14 @@ def test_failed_api_key_does_not_block_other_credential_files(
     assert text.path.read_text() == "KEY=aTpr\n"
     assert "hunter22" in password.path.read_text()
     assert not bad.path.exists()
-    assert held["good"].left == "i"
+    assert held["good"].kept == "i"
 
 
 def test_login_check_uses_the_api_key_instead_of_the_password(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     attempts = []
     monkeypatch.setattr(logins, "get", {"elasticsearch_key": lambda *values: attempts.append(values[1:])}.__getitem__)
     cred = credential(tmp_path, api_key=KEY, login=replace(LOGIN, kind="elasticsearch"))
-    assert check_accepted(cred) == f"{cred.path} has no API key: run the site"
+    assert check_accepted(cred) == f"{cred.path} has no API key: deploy the site"
     cred.path.parent.mkdir()
     cred.path.write_text("KEY=aWRlbnRpdHkwOnYx")
     assert check_accepted(cred) == ""
@@ -248,11 +248,11 @@ def mock_logins(monkeypatch: pytest.MonkeyPatch, outcomes: dict[str, Exception |
 @pytest.mark.parametrize(
     ("outcomes", "accepted_problems", "refused_problems"),
     [
-        ((None, None), "", "10.0.0.1, 10.0.0.2: app_a still gets in with the old value of postgresql/app"),
+        ((None, None), "", "10.0.0.1, 10.0.0.2: app_a still logs in with the old value of postgresql/app"),
         ((Refused("a: no"), Refused("b: no")), "a: no; b: no", ""),
-        ((Refused("a: no"), None), "a: no", "10.0.0.2: app_a still gets in"),
+        ((Refused("a: no"), None), "a: no", "10.0.0.2: app_a still logs in"),
         ((Failed("a: timed out"), Refused("b: no")), "a: timed out; b: no", ""),
-        ((Failed("a: timed out"), None), "", "10.0.0.2: app_a still gets in"),
+        ((Failed("a: timed out"), None), "", "10.0.0.2: app_a still logs in"),
         ((Failed("a: timed out"), Failed("b: no route")), "a: timed out; b: no route", "a: timed out; b: no route"),
     ],
 )
@@ -277,16 +277,16 @@ def test_credential_without_login_settings_is_not_checked(tmp_path: Path) -> Non
 @pytest.mark.parametrize(
     ("kind", "outcome", "problems"),
     [
-        ("etcd", None, ("", "u: app_a still gets in")),
+        ("etcd", None, ("", "u: app_a still logs in")),
         ("etcd", client.Refused("no such login", client.INVALID_ARGUMENT), ("no such login", "")),
-        ("etcd", client.Unreachable("nobody answers"), ("nobody answers", "nobody answers")),
-        ("etcd_token", None, ("", "u: app_a still gets in")),
+        ("etcd", client.Unreachable("no response"), ("no response", "no response")),
+        ("etcd_token", None, ("", "u: app_a still logs in")),
         ("etcd_token", client.Refused("invalid auth token", client.UNAUTHENTICATED), ("invalid auth token", "")),
         ("etcd_token", client.Refused("no leader", client.UNAVAILABLE), ("no leader", "no leader")),
-        ("patroni", patroni_rest.FailedError("no change", 400), ("", "u: app_a still gets in")),
+        ("patroni", patroni_rest.FailedError("no change", 400), ("", "u: app_a still logs in")),
         ("patroni", patroni_rest.FailedError("wrong password", 401), ("wrong password", "")),
         ("patroni", patroni_rest.FailedError("no certificate", 403), ("no certificate", "no certificate")),
-        ("patroni", patroni_rest.UnreachableError("nobody answers"), ("nobody answers", "nobody answers")),
+        ("patroni", patroni_rest.UnreachableError("no response"), ("no response", "no response")),
     ],
 )
 def test_etcd_and_patroni_logins_tell_rejection_from_other_errors(
@@ -303,7 +303,7 @@ def test_etcd_and_patroni_logins_tell_rejection_from_other_errors(
             if outcome:
                 raise outcome
 
-        def knows(self, key: str, user: str) -> None:
+        def check_token_key(self, key: str, user: str) -> None:
             assert (key, user) == ("hunter22\n", "app_a")
             if outcome:
                 raise outcome

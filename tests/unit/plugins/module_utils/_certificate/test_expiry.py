@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import expiry as ends
+from ansible_collections.holdfast.platform.plugins.module_utils._certificate import expiry
 
 
 def certificate(path: Path, days: int) -> None:
@@ -36,11 +36,13 @@ def test_expiry_is_exported_for_the_leaf_certificate_only(tmp_path: Path) -> Non
     certificate(tmp_path / "pki/etcd/etcd.crt", 5)
     certificate(tmp_path / "pki/etcd/ca.crt", 9)
     file = tmp_path / "new/metrics/certificates.prom"
-    assert ends.main(str(file), str(tmp_path / "pki")) == 0
-    (line,) = [line for line in file.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
-    name, expiry = line.split(" ")
+    assert expiry.main(str(file), str(tmp_path / "pki")) == 0
+    lines = [line for line in file.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
+    (name, value), (deprecated_name, deprecated_value) = (line.split(" ") for line in lines)
     assert name == 'holdfast_certificate_expiry_timestamp_seconds{service="etcd",certificate="etcd"}'
-    assert abs(int(expiry) - time.time() - 5 * 86400) < 60
+    assert deprecated_name == 'holdfast_certificate_end_seconds{service="etcd",certificate="etcd"}'
+    assert deprecated_value == value
+    assert abs(int(value) - time.time() - 5 * 86400) < 60
     assert oct(file.stat().st_mode)[-3:] == "644"
 
 
@@ -49,6 +51,6 @@ def test_unreadable_certificate_does_not_hide_the_others(tmp_path: Path, capsys:
     (tmp_path / "pki/a").mkdir()
     (tmp_path / "pki/a/a.crt").write_text("x", encoding="utf-8")
     file = tmp_path / "certificates.prom"
-    assert ends.main(str(file), str(tmp_path / "pki")) == 1
+    assert expiry.main(str(file), str(tmp_path / "pki")) == 1
     assert 'certificate="b"' in file.read_text(encoding="utf-8")
     assert f"{tmp_path}/pki/a/a.crt: " in capsys.readouterr().err

@@ -98,7 +98,7 @@ def test_check_mode_reports_the_same_paths_as_a_real_run(tmp_path: Path) -> None
 def test_an_unknown_owner_changes_nothing(tmp_path: Path) -> None:
     directory = tmp_path / "pki"
     slots = {"a": CURRENT_USER, "z": {"owner": "nobody-yet", "group": "root"}}
-    with pytest.raises(Failed, match="certificate z: the key belongs to nobody-yet:root, and this host has no such"):
+    with pytest.raises(Failed, match="certificate z: the key belongs to nobody-yet:root, but this host has no such"):
         call(directory, certificates=slots)
     assert not directory.exists()
 
@@ -231,7 +231,7 @@ def die(*_: Any, **__: Any) -> None:
     raise KeyboardInterrupt
 
 
-@pytest.mark.parametrize("failing_step", ["_set_access", "_sync"])
+@pytest.mark.parametrize("failing_step", ["_set_permissions", "_sync"])
 @pytest.mark.parametrize("chains", [{}, {"etcd": CHAIN + CHAIN}])
 def test_interrupted_call_is_repaired_by_the_next_call(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing_step: str, chains: dict[str, str]

@@ -111,7 +111,7 @@ def test_trust_checks_report_each_phase_of_a_ca_rotation(tmp_path: Path, postgre
             f"{base}/pki/db/ca.crt",
             "db/server",
         ]
-        assert f"delete {base}/pki/db if that service has left this host" in problems[1]
+        assert f"delete {base}/pki/db if that service was removed from this host" in problems[1]
         problems = check_served(question(port, NEW, NEW), 0, base)
         assert [problem.partition(":")[0] for problem in problems] == [f"{base}/pki/db/db.crt", "db/server"]
         assert check_served(question(port, OLD, OLD), 0, base) == []
@@ -123,7 +123,7 @@ def test_trust_checks_report_each_phase_of_a_ca_rotation(tmp_path: Path, postgre
         problems = check_rejected(question(port, OLD, NEW), 0, base)
         assert [problem.partition(": ")[2] for problem in problems] == [
             *["still trusts the old CA"] * 2,
-            "still takes a certificate of the old CA",
+            "still accepts a certificate from the old CA",
         ]
 
 

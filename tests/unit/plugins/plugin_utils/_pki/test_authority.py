@@ -89,19 +89,19 @@ TWO_THIRDS = NOW + 60 * DAY
         (issued()[:200], NOW, "unreadable"),
         (issued().replace("M", "\ufffd"), NOW, "unreadable"),
         (SITE_CA.intermediate.certificate, NOW, "unreadable"),  # a certificate, but not a host certificate
-        (issued(number=1), NOW, "made for another key"),
+        (issued(number=1), NOW, "issued for another key"),
         (issued(by=OTHER_CA), NOW, "issued by another CA"),
         (leaf_only(), NOW, "issued by another CA"),
         (leaf_only() + OTHER_CA.intermediate.certificate, NOW, "issued by another CA"),
         (issued(NOW + DAY), NOW, "not valid yet"),
-        (issued(), TWO_THIRDS, "two thirds of its life are over"),
-        (issued(), NOW + 89 * DAY, "two thirds of its life are over"),
+        (issued(), TWO_THIRDS, "two thirds of its lifetime have passed"),
+        (issued(), NOW + 89 * DAY, "two thirds of its lifetime have passed"),
         (issued(), NOW + 90 * DAY, "expired"),
         (issued(), NOW + 900 * DAY, "expired"),
         (issued(names=NAMES[:2]), NOW, "lacks the names 10.77.1.11, 127.0.0.1, localhost"),
-        (issued(names=(*NAMES, "old")), NOW, "has names that are not wanted: old"),
-        (issued(usage=("client",)), NOW, "usage is client, wanted is client, server"),
-        (issued(lifetime=91 * DAY), NOW, "lives longer than wanted"),
+        (issued(names=(*NAMES, "old")), NOW, "has unexpected names: old"),
+        (issued(usage=("client",)), NOW, "usage is client, expected client, server"),
+        (issued(lifetime=91 * DAY), NOW, "lifetime is longer than configured"),
     ],
 )
 def test_needs_issue_returns_the_reason_for_reissuing(chain: str | None, now: datetime, reason: str | None) -> None:
@@ -154,9 +154,9 @@ def test_forged_or_unreadable_csr_is_rejected() -> None:
     with pytest.raises(PkiError, match="not signed by its own key"):
         sign(forged, SITE_CA, WANTED, NOW)
     for text in ("", "nothing", request()[:100]):
-        with pytest.raises(PkiError, match="request can't be read"):
+        with pytest.raises(PkiError, match="request cannot be read"):
             sign(text, SITE_CA, WANTED, NOW)
-        with pytest.raises(PkiError, match="request can't be read"):
+        with pytest.raises(PkiError, match="request cannot be read"):
             request_public_key(text)
 
 
@@ -215,19 +215,19 @@ def test_intermediate_expires_no_later_than_its_root() -> None:
         (
             Authority(Pair(SITE_CA.intermediate.certificate, OTHER_CA.intermediate.key), SITE_CA.roots),
             NOW,
-            "does not belong to",
+            "does not match",
         ),
         (
             Authority(Pair("x", SITE_CA.intermediate.key), SITE_CA.roots),
             NOW,
-            "intermediate_certificate: can't be read",
+            "intermediate_certificate: cannot be read",
         ),
         (
             Authority(Pair(SITE_CA.intermediate.certificate, "x"), SITE_CA.roots),
             NOW,
-            "intermediate_key: can't be read",
+            "intermediate_key: cannot be read",
         ),
-        (Authority(SITE_CA.intermediate, ("x",)), NOW, "root_certificate: can't be read"),
+        (Authority(SITE_CA.intermediate, ("x",)), NOW, "root_certificate: cannot be read"),
         (
             SITE_CA,
             NOW + timedelta(days=1826),
@@ -311,7 +311,9 @@ def test_external_ca_is_rejected_if_its_leaves_would_not_verify(authority: Autho
         return
     with pytest.raises(PkiError) as error:
         check_authority(authority, NOW)
-    assert "pki/intermediate_certificate: what it signs for localhost, 127.0.0.1 is refused" in str(error.value)
+    assert "pki/intermediate_certificate: servers and clients reject its certificates for localhost, 127.0.0.1:" in str(
+        error.value
+    )
     assert message in str(error.value)
 
 

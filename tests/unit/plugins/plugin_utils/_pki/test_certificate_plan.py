@@ -52,16 +52,20 @@ def test_first_ip_address_among_the_candidates_becomes_a_san(addresses: list[str
 @pytest.mark.parametrize(
     ("declared", "overrides", "message"),
     [
-        ({}, {}, "certificates: none are declared"),
-        ({"ca": {}}, {}, "certificates.ca: use lower-case letters, digits, _ and - for the name, and not 'ca'"),
-        ({"../x": {}}, {}, "certificates.../x: use lower-case"),
-        ({5: {}}, {}, "certificates.5: use lower-case"),
-        ({"a": None}, {}, "certificates.a: has to be a mapping"),
-        ({"a": {"user": "x"}}, {}, "certificates.a: unknown key 'user'; known are owner, group, usage, names"),
-        ({"a": {"usage": ["signing"]}}, {}, "certificates.a.usage: 'signing' is unknown; known are server, client"),
-        ({"a": {"usage": "server"}}, {}, "certificates.a.usage: has to be a list"),
-        ({"a": {"names": "x"}}, {}, "certificates.a.names: has to be a list"),
-        ({"a": {}}, {"lifetime": "quarter"}, "lifetime: 'quarter' is not a span of time"),
+        ({}, {}, "certificates: neither the service's descriptor nor the task declares any"),
+        ({"ca": {}}, {}, "certificates.ca: use lowercase letters, digits, _ and - for the name, and not 'ca'"),
+        ({"../x": {}}, {}, "certificates.../x: use lowercase"),
+        ({5: {}}, {}, "certificates.5: use lowercase"),
+        ({"a": None}, {}, "certificates.a: must be a mapping"),
+        ({"a": {"user": "x"}}, {}, "certificates.a: unknown key 'user'; valid keys are owner, group, usage, names"),
+        (
+            {"a": {"usage": ["signing"]}},
+            {},
+            "certificates.a.usage: 'signing' is unknown; valid values are server, client",
+        ),
+        ({"a": {"usage": "server"}}, {}, "certificates.a.usage: must be a list"),
+        ({"a": {"names": "x"}}, {}, "certificates.a.names: must be a list"),
+        ({"a": {}}, {"lifetime": "quarter"}, "lifetime: 'quarter' is not a duration"),
     ],
 )
 def test_invalid_certificate_declaration_is_rejected(

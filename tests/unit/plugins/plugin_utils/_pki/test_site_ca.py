@@ -75,9 +75,9 @@ def test_fill_authority_generates_only_the_missing_ca_parts(missing: set[str], r
 @pytest.mark.parametrize(
     ("missing", "message"),
     [
-        ({"root_certificate"}, "pki/root_certificate: is missing, but other parts of the CA are there"),
+        ({"root_certificate"}, "pki/root_certificate: is missing, but other parts of the CA exist"),
         ({"root_certificate", "intermediate_key"}, "pki/root_certificate: is missing"),
-        ({"root_key", "intermediate_key"}, "pki/root_key: is offline, and the intermediate has to be made"),
+        ({"root_key", "intermediate_key"}, "pki/root_key: is offline, but is needed to create the intermediate"),
     ],
 )
 def test_unrecoverable_ca_is_rejected_and_left_unchanged(missing: set[str], message: str) -> None:
@@ -91,7 +91,7 @@ def test_unrecoverable_ca_is_rejected_and_left_unchanged(missing: set[str], mess
 
 def test_mismatched_or_expired_ca_is_rejected() -> None:
     secrets = {**COMPLETE, "intermediate_key": generated()["intermediate_key"]}
-    with pytest.raises(SecretsError, match="pki/intermediate_key: does not belong to pki/intermediate_certificate"):
+    with pytest.raises(SecretsError, match="pki/intermediate_key: does not match pki/intermediate_certificate"):
         fill_authority(secrets, "lab", NOW)
     with pytest.raises(SecretsError, match="is valid from"):
         fill_authority(dict(COMPLETE), "lab", NOW + timedelta(days=2000))
@@ -198,7 +198,7 @@ def test_rotation_path_expands_to_the_ca_parts(secrets: dict[str, Secret], path:
 
 
 def test_ca_rotation_is_refused_during_an_intermediate_rotation() -> None:
-    with pytest.raises(SecretsError, match=r"pki/ca: a rotation of pki/intermediate_certificate, .* is under way"):
+    with pytest.raises(SecretsError, match=r"pki/ca: a rotation of pki/intermediate_certificate, .* is in progress"):
         expand_path(rotated(SITE, "pki/intermediate"), "pki/ca")
 
 
@@ -209,22 +209,26 @@ OFFLINE = {name: secret for name, secret in SITE.items() if name != "pki/root_ke
 @pytest.mark.parametrize(
     ("secrets", "path", "message"),
     [
-        (OFFLINE, "pki/intermediate", "pki/root_key: is offline, and signs the new intermediate; put it back"),
-        (OFFLINE, "pki/ca", "pki/root_key: is offline, so the new one would have no old one to go back to"),
+        (
+            OFFLINE,
+            "pki/intermediate",
+            "pki/root_key: is offline, but is needed to sign the new intermediate; put it back",
+        ),
+        (OFFLINE, "pki/ca", "pki/root_key: is offline, so the rotation could not be rolled back"),
         (
             SITE | {"pki/root_key": replace(SITE["pki/root_key"], current="gone")},
             "pki/intermediate",
-            "pki/root_key: can't be read as a private key",
+            "pki/root_key: cannot be read as a private key",
         ),
         (
             OFFLINE | {"pki/root_certificate": replace(SITE["pki/root_certificate"], next="x")},
             "pki/ca",
-            "pki/intermediate_certificate.next: is missing, but root_certificate have one",
+            "pki/intermediate_certificate.next: is missing, but is set for root_certificate",
         ),
         (
             {name: replace(secret, next=generated()[name.partition("/")[2]].current) for name, secret in CA.items()},
             "pki/ca",
-            "pki/intermediate_key: does not belong to",
+            "pki/intermediate_key: does not match",
         ),
     ],
 )
@@ -266,7 +270,10 @@ def external_ca(directory: Path, usage: str) -> dict[str, Secret]:
 
 def test_external_ca_without_key_usage_is_rejected(tmp_path: Path) -> None:
     """Python on Debian 13 rejects such a CA, and so does every Python client on the hosts."""
-    with pytest.raises(SecretsError, match="refused by servers and clients: Path length given without key usage"):
+    with pytest.raises(
+        SecretsError,
+        match=r"servers and clients reject its certificates for .*: Path length given without key usage",
+    ):
         fill_authority(external_ca(tmp_path, "nsComment=none"), "lab", datetime.now(UTC))
 
 

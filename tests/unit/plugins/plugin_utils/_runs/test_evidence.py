@@ -68,7 +68,7 @@ HEADS = [[json.loads(line)["sequence"], json.loads(line)["hash"]] for line in LI
         pytest.param(
             altered(LINES, 3, who="nobody"),
             {},
-            ["line 3: record 3 (backup postgresql succeeded) was changed"],
+            ["line 3: record 3 (backup postgresql succeeded) was modified"],
             id="record modified",
         ),
         pytest.param([*LINES[:2], *LINES[3:]], {}, ["line 3: record 4", "removed"], id="record removed"),
@@ -83,12 +83,14 @@ HEADS = [[json.loads(line)["sequence"], json.loads(line)["hash"]] for line in LI
         pytest.param(
             [*LINES[:2], forged(LINES, 3)[2], *LINES[3:]],
             {},
-            ["line 4: record 4", "came afterwards"],
+            ["line 4: record 4", "was written later"],
             id="one record forged",
         ),
-        pytest.param([*LINES[:2], "{]", *LINES[3:]], {}, ["line 3: is no record"], id="invalid JSON"),
-        pytest.param([*LINES[:2], "[1]", *LINES[3:]], {}, ["line 3: is no record: is no JSON object"], id="JSON list"),
-        pytest.param(altered(LINES, 2, sequence="2"), {}, ["line 2: is no record: sequence"], id="wrong type"),
+        pytest.param([*LINES[:2], "{]", *LINES[3:]], {}, ["line 3: is not a valid record"], id="invalid JSON"),
+        pytest.param(
+            [*LINES[:2], "[1]", *LINES[3:]], {}, ["line 3: is not a valid record: not a JSON object"], id="JSON list"
+        ),
+        pytest.param(altered(LINES, 2, sequence="2"), {}, ["line 2: is not a valid record: sequence"], id="wrong type"),
         pytest.param(
             LINES[:3], {"a1": HEADS}, ["record 4 is missing; it was witnessed by a1", "record 5"], id="log truncated"
         ),
@@ -96,7 +98,7 @@ HEADS = [[json.loads(line)["sequence"], json.loads(line)["hash"]] for line in LI
         pytest.param(
             forged(LINES, 4),
             {"a1": HEADS, "b1": HEADS[:1]},
-            ["line 4: record 4 is another one than a1 witnessed", "line 5"],
+            ["line 4: record 4 differs from the one that a1 witnessed", "line 5"],
             id="chain forged, with a witness",
         ),
     ],
@@ -190,6 +192,7 @@ def test_table_has_one_row_per_operation() -> None:
     ]
     header, *rows = evidence.table(records, 20)
     assert header.split()[:3] == ["time", "(UTC)", "who"]
+    assert header.split()[-1] == "metrics"
     assert "2026-11-21 10:00:01" in rows[0]
     assert "succeeded" in rows[0]
     assert rows[0].endswith("8        bytes=1")
@@ -249,7 +252,7 @@ def test_full_disk_leaves_the_audit_log_unchanged(tmp_path: Path) -> None:
     def work() -> None:
         signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
         resource.setrlimit(resource.RLIMIT_FSIZE, (len(before) + 100,) * 2)  # room for a part of a record
-        with pytest.raises(EvidenceError, match=r"can't be written: .*; it is as it was"):
+        with pytest.raises(EvidenceError, match=r"cannot be written: .*; the file is unchanged"):
             add(path, 2)
 
     assert forked(work) == 0
@@ -283,7 +286,7 @@ def test_record_missing_only_its_newline_is_kept(tmp_path: Path) -> None:
 def test_append_is_refused_after_an_invalid_last_line(tmp_path: Path) -> None:
     path = tmp_path / "evidence.jsonl"
     path.write_text("{}\n", encoding="utf-8")
-    with pytest.raises(EvidenceError, match="line 1, the last one, is no record"):
+    with pytest.raises(EvidenceError, match="line 1, the last line, is not a valid record"):
         add(path)
     assert path.read_text(encoding="utf-8") == "{}\n"
 
@@ -291,5 +294,5 @@ def test_append_is_refused_after_an_invalid_last_line(tmp_path: Path) -> None:
 def test_directory_as_audit_log_path_raises_an_error(tmp_path: Path) -> None:
     with pytest.raises(EvidenceError, match=str(tmp_path)):
         add(tmp_path)
-    with pytest.raises(EvidenceError, match="can't be read"):
+    with pytest.raises(EvidenceError, match="cannot be read"):
         evidence.read(tmp_path)

@@ -29,7 +29,7 @@ def values(text: str) -> dict[str, float]:
     [
         (PLAIN, {}),
         (EXPIRING, {'secret_due_seconds{secret="a/b"}': 11}),
-        (ROTATING, {'rotation_begun_seconds{secret="a/b"}': 3}),
+        (ROTATING, {'rotation_started_timestamp_seconds{secret="a/b"}': 3, 'rotation_begun_seconds{secret="a/b"}': 3}),
     ],
 )
 def test_secret_metrics_report_timestamps_but_not_the_value(secret: Secret, extra_metrics: dict[str, float]) -> None:
@@ -48,6 +48,7 @@ def test_only_a_successful_drill_or_restore_marks_a_backup_as_tested(
     record = {"operation": operation, "service": "redis", "outcome": outcome, "time": STARTED}
     others = [{**record, "service": "etcd"}, {**record, "operation": "rotate", "service": ""}]
     found = values(site_metrics.metrics({"redis/backup": PLAIN}, [record, *others], ["redis", "kubernetes"]))
-    assert {name: value for name, value in found.items() if "copy" in name} == {
-        'copy_proven_seconds{service="redis"}': expected_day
+    assert {name: value for name, value in found.items() if not name.startswith("secret_")} == {
+        'restore_tested_timestamp_seconds{service="redis"}': expected_day,
+        'copy_proven_seconds{service="redis"}': expected_day,
     }

@@ -58,34 +58,34 @@ def test_yaml_json_and_dotenv_files_are_parsed(text: str, values: dict[str, str]
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("\n# nothing\n", "old.yml: holds nothing"),
-        ("hunter2", "old.yml: has to be a mapping of owners"),
-        ("- hunter2", "old.yml: has to be a mapping of owners"),
-        ("etcd: hunter2\nx: {y: 5}", "etcd: has to be a mapping of names to values; x/y: has to be a text"),
-        ("etcd: {root: 12345}", "etcd/root: has to be a text that is not empty (quote numbers)"),
-        ("etcd: {root: hunter2", "old.yml: is neither YAML nor lines OWNER_NAME=value (line 1)"),
-        ("etcd: {root: !secret hunter2}", "old.yml: is neither YAML nor lines"),
-        ("ETCD_ROT=hunter2\nETCD_ROOT=x", "no secret of this site: ETCD_ROT; a line is OWNER_NAME=value"),
-        ("ETCD_ROOT=\nPOSTGRESQL_APP_RW=hunter2", "old.yml: etcd/root: has to be a text that is not empty"),
-        ("etcd: {root: ''}", "etcd/root: has to be a text that is not empty"),
+        ("\n# nothing\n", "old.yml: is empty"),
+        ("hunter2", "old.yml: must be a mapping of owners"),
+        ("- hunter2", "old.yml: must be a mapping of owners"),
+        ("etcd: hunter2\nx: {y: 5}", "etcd: must be a mapping of names to values; x/y: must be a non-empty string"),
+        ("etcd: {root: 12345}", "etcd/root: must be a non-empty string (quote numbers)"),
+        ("etcd: {root: hunter2", "old.yml: is neither YAML nor OWNER_NAME=value lines (line 1)"),
+        ("etcd: {root: !secret hunter2}", "old.yml: is neither YAML nor OWNER_NAME=value lines"),
+        ("ETCD_ROT=hunter2\nETCD_ROOT=x", "not a secret of this site: ETCD_ROT; the line format is OWNER_NAME=value"),
+        ("ETCD_ROOT=\nPOSTGRESQL_APP_RW=hunter2", "old.yml: etcd/root: must be a non-empty string"),
+        ("etcd: {root: ''}", "etcd/root: must be a non-empty string"),
         (
             "# x\nETCD_ROOT='hunter2';",
-            "line 2: after the closing quote a comment may follow, and nothing else",
+            "line 2: only a comment may follow the closing quote",
         ),
-        ("ETCD_ROOT=hunter2;", "line 1: ends with a semicolon; take it away, or put the value into quotes"),
-        ('ETCD_ROOT="hunter2', "old.yml: line 1: after the closing quote"),
-        ("ETCD_ROOT=hunter$HOME", "old.yml: line 1: a $ begins a variable there; put the value into single quotes"),
-        ('ETCD_ROOT="${hunter2}"', "a $ begins a variable"),
+        ("ETCD_ROOT=hunter2;", "line 1: ends with a semicolon; remove it, or quote the value"),
+        ('ETCD_ROOT="hunter2', "old.yml: line 1: only a comment may follow the closing quote"),
+        ("ETCD_ROOT=hunter$HOME", "old.yml: line 1: $ would start a variable here; put the value in single quotes"),
+        ('ETCD_ROOT="${hunter2}"', "$ would start a variable"),
         (
             "etcd:\n\troot: hunter2",
-            "OWNER_NAME=value (line 2): begins with a tab, and YAML",
+            "OWNER_NAME=value lines (line 2): starts with a tab, but YAML",
         ),
-        ("ETCD_ROOT=hunter2\nhunter2", "old.yml: line 2: is no line OWNER_NAME=value"),
-        ("ETCD_ROOT=hunter2\netcd_root=hunter2", "old.yml: etcd_root stands there twice; keep one"),
-        ("etcd:\n  root: hunter2\n  root: hunter2", "old.yml: the key 'root' stands here twice (line 3)"),
-        ('{"etcd": {"root": "hunter2", "root": "x"}}', "old.yml: the key 'root' stands here twice"),
-        (r'{"etcd": {"root": "hunter2\ud83d"}}', "etcd/root: has to be a text"),
-        ("A_B_C=hunter2", "no secret of this site: A_B_C (a/b_c or a_b/c?)"),
+        ("ETCD_ROOT=hunter2\nhunter2", "old.yml: line 2: is not in the format OWNER_NAME=value"),
+        ("ETCD_ROOT=hunter2\netcd_root=hunter2", "old.yml: etcd_root appears twice; keep one"),
+        ("etcd:\n  root: hunter2\n  root: hunter2", "old.yml: duplicate key 'root' (line 3)"),
+        ('{"etcd": {"root": "hunter2", "root": "x"}}', "old.yml: the key 'root' appears twice"),
+        (r'{"etcd": {"root": "hunter2\ud83d"}}', "etcd/root: must be a non-empty string"),
+        ("A_B_C=hunter2", "not a secret of this site: A_B_C (a/b_c or a_b/c?)"),
     ],
 )
 def test_malformed_import_file_is_rejected_without_showing_values(text: str, message: str) -> None:
@@ -111,17 +111,25 @@ POLICIES: dict[str, Policy | None] = {
         (
             "etcd/rot",
             "x",
-            "etcd/rot: no secret of this site. Known are etcd/base64, etcd/hex, etcd/key, etcd/root, etcd/uuid, ",
+            "etcd/rot: not a secret of this site. Declared: etcd/base64, etcd/hex, etcd/key, etcd/root, etcd/uuid, ",
         ),
-        ("etcd/root", "hunter2\n", "etcd/root: holds a line end or another control character"),
-        ("etcd/root", "hunter2\u00a0x", "etcd/root: has a non-breaking or invisible space, as copied from a page"),
+        ("etcd/root", "hunter2\n", "etcd/root: contains a line break or another control character"),
+        (
+            "etcd/root",
+            "hunter2\u00a0x",
+            "etcd/root: has a non-breaking or invisible space, as if copied from a web page",
+        ),
         ("etcd/root", "hunter2\u200b", "etcd/root: has a non-breaking or invisible space"),
-        ("etcd/root", "\u201chunter2\u201d", "etcd/root: has typographic quotes around it, as copied from a page"),
-        ("etcd/hex", "hunter2", "etcd/hex: has to be of hexadecimal digits"),
-        ("etcd/base64", "hunter2", "etcd/base64: has to be base64"),
-        ("etcd/uuid", "hunter2", "etcd/uuid: has to be a UUID"),
-        ("etcd/key", "hunter2", "etcd/key: has to be a private key of SSH"),
-        ("pki/root_key", "hunter2", "pki/root_key: has to be in PEM form"),
+        (
+            "etcd/root",
+            "\u201chunter2\u201d",
+            "etcd/root: has typographic quotes around it, as if copied from a web page",
+        ),
+        ("etcd/hex", "hunter2", "etcd/hex: must be hexadecimal"),
+        ("etcd/base64", "hunter2", "etcd/base64: must be base64"),
+        ("etcd/uuid", "hunter2", "etcd/uuid: must be a UUID"),
+        ("etcd/key", "hunter2", "etcd/key: must be an SSH private key"),
+        ("pki/root_key", "hunter2", "pki/root_key: must be in PEM format"),
     ],
 )
 def test_invalid_values_are_rejected_without_being_shown(path: str, value: str, message: str) -> None:
@@ -161,5 +169,5 @@ def test_import_adds_new_secrets_and_replaces_changed_ones() -> None:
 def test_import_refuses_a_secret_with_a_rotation_in_progress() -> None:
     journal = Journal("1", "added", "x", "x", "ci3:4711", "x", 7)
     secrets = {"app": Secret(current="old", next="new", created="x", journal=journal)}
-    with pytest.raises(SecretsError, match=r"shop/app: its rotation is under way \('added' done\); finish or abort it"):
+    with pytest.raises(SecretsError, match=r"shop/app: a rotation is in progress \('added' done\); finish or abort it"):
         merge_values(secrets, "shop", {"app": "other"}, {"shop/app": Policy()}, NOW)

@@ -54,7 +54,7 @@ def test_probe_reads_the_ca_fingerprint_and_services_of_a_host(
 
 NEW = HostState()
 OLD = HostState("4f6a9c01be27", frozenset({"base", "etcd"}))
-DOWN = HostState(silent="does not answer: timed out")
+DOWN = HostState(silent="does not respond: timed out")
 ALL = {"base": "s/base.yml", "etcd": "s/etcd.yml", "pki": "s/pki.yml", "shop": "s/shop.yml"}
 
 
@@ -98,5 +98,5 @@ def test_loss_message_names_the_file_and_at_most_three_hosts() -> None:
     hosts = {f"db{number}": OLD for number in range(1, 6)}
     (loss,) = losses(hosts, ALL, "pki")
     assert loss.what.startswith(
-        "s/pki.yml: missing, but a CA is known to db1, db2, db3 and 2 more, so this site lives;"
+        "s/pki.yml: missing, but a CA is installed on db1, db2, db3 and 2 more, so this site is already deployed;"
     )

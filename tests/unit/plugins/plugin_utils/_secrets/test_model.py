@@ -94,7 +94,7 @@ def test_ssh_keys_are_unique_and_placeholders_stable_within_a_run() -> None:
 
 
 def test_ssh_public_key_rejects_a_password() -> None:
-    with pytest.raises(SecretsError, match="no private key of SSH"):
+    with pytest.raises(SecretsError, match="not an SSH private key"):
         ssh_public_key("hunter2")
 
 
@@ -125,14 +125,14 @@ def test_ssh_key_policy_is_serialized_without_irrelevant_fields() -> None:
 @pytest.mark.parametrize(
     ("data", "message"),
     [
-        ({"lenght": 32}, "unknown key 'lenght'; known are length, alphabet, lifetime, rotation, kind"),
-        ({"kind": "gpg_key"}, "kind is 'gpg_key', it has to be one of text, ssh_key"),
-        ({"length": 7}, "length is 7, it has to be a number from 8 to 4096"),
+        ({"lenght": 32}, "unknown key 'lenght'; valid keys are length, alphabet, lifetime, rotation, kind"),
+        ({"kind": "gpg_key"}, "kind is 'gpg_key', but must be one of text, ssh_key"),
+        ({"length": 7}, "length is 7, but must be a number from 8 to 4096"),
         ({"length": "32"}, "length is '32'"),
         ({"length": True}, "length is True"),
-        ({"alphabet": "words"}, "alphabet is 'words', it has to be one of alnum, hex, base64"),
-        ({"rotation": "never"}, "rotation is 'never', it has to be one of replace, dual, alternate, none"),
-        ({"lifetime": "90"}, "lifetime: '90' is not a span of time"),
+        ({"alphabet": "words"}, "alphabet is 'words', but must be one of alnum, hex, base64"),
+        ({"rotation": "never"}, "rotation is 'never', but must be one of replace, dual, alternate, none"),
+        ({"lifetime": "90"}, "lifetime: '90' is not a duration"),
     ],
 )
 def test_invalid_policy_is_rejected_with_its_location(data: dict[str, Any], message: str) -> None:
@@ -158,10 +158,10 @@ def test_secret_round_trips_through_serialization(secret: Secret) -> None:
     ("data", "message"),
     [
         ("hunter2", "is not a mapping"),
-        ({"created": "hunter2"}, "root.current: has to be a text"),
-        ({"current": ""}, "root.current: has to be a text"),
-        ({"current": 5}, "root.current: has to be a text"),
-        ({"current": "hunter2", "previous": ["hunter2"]}, "root.previous: has to be a text"),
+        ({"created": "hunter2"}, "root.current: must be a non-empty string"),
+        ({"current": ""}, "root.current: must be a non-empty string"),
+        ({"current": 5}, "root.current: must be a non-empty string"),
+        ({"current": "hunter2", "previous": ["hunter2"]}, "root.previous: must be a non-empty string"),
         ({"current": "hunter2", "length": 1}, "length is 1"),
     ],
 )
@@ -183,7 +183,7 @@ def test_valid_secret_names_are_accepted(name: str) -> None:
 
 @pytest.mark.parametrize("name", ["", "A", "9a", "../etc", "a/b", "a.yml", "a-b", "_a", "a" * 64, "a\n", None, 5])
 def test_invalid_secret_names_are_rejected(name: Any) -> None:
-    with pytest.raises(SecretsError, match="can't name a secret"):
+    with pytest.raises(SecretsError, match="is not a valid name for a secret"):
         check_name("a secret", name)
 
 

@@ -82,7 +82,9 @@ def test_conflicting_target_values_are_reported_unless_replaced(server: FakeKV, 
     fill(source, ALL)
     fill(target, {"etcd": {"root": replace(ONE, current="stale")}, "shop": {"old": ONE}, "left": {"x": ONE}})
     before = content(target)
-    with pytest.raises(SecretsError, match="other values are there already: etcd/root, shop/old; nothing was moved"):
+    with pytest.raises(
+        SecretsError, match="the target already has different values: etcd/root, shop/old; nothing was moved"
+    ):
         move(source, target)
     assert content(target) == before
     assert move(source, target, replace=True) == Plan(copy=["etcd", "postgresql", "shop"], kept=["left"])
@@ -92,7 +94,7 @@ def test_conflicting_target_values_are_reported_unless_replaced(server: FakeKV, 
 def test_move_refuses_an_empty_source_or_an_active_rotation() -> None:
     with pytest.raises(SecretsError, match="there are no secrets to move"):
         plan({}, ALL, NOW, lambda _: False, replace=False)
-    with pytest.raises(SecretsError, match=r"a rotation is at work on shop/app \(ci3:9\); nothing was moved, wait"):
+    with pytest.raises(SecretsError, match=r"a rotation is running for shop/app \(ci3:9\); nothing was moved, wait"):
         plan({"shop": {"app": LIVE}}, {}, NOW, lambda _: False, replace=True)
     assert plan({"shop": {"app": LIVE}}, {}, NOW, lambda name: name == "ci3:9", replace=False).copy == ["shop"]
 
@@ -104,7 +106,7 @@ def test_failed_verification_leaves_the_source_intact(tmp_path: Path) -> None:
 
     source, target = files(tmp_path / "one"), files(tmp_path / "two")
     fill(source, ALL)
-    with pytest.raises(SecretsError, match="etcd, postgresql, shop: differs after it was copied"):
+    with pytest.raises(SecretsError, match="etcd, postgresql, shop: differs after copying"):
         migrate(source, MisdirectedFiles(target.directory, target.passwords), Plan(copy=sorted(ALL)), remove=True)
     assert content(source) == ALL
 
@@ -151,6 +153,6 @@ def test_server_outage_during_a_move_leaves_the_source_intact(server: FakeKV, tm
                 server.stop()
             return super().transaction(owner)
 
-    with pytest.raises(SecretsError, match="the server does not answer"):
+    with pytest.raises(SecretsError, match="the server does not respond"):
         migrate(source, FailingKV(target.settings, target.environment), planned, remove=True)
     assert content(source) == ALL

@@ -34,7 +34,7 @@ RUN = Run("alice@laptop, process 1", NOW)
 OTHER = Run("bob@desk, process 2", NOW)
 PATH = "postgresql/app"
 OLD = Secret(current="old", created="2026-01-01T00:00:00Z", policy=Policy(rotation="alternate", lifetime="90d"))
-BEGUN = begin(PATH, OLD, "new", "r1", RUN)
+STARTED = begin(PATH, OLD, "new", "r1", RUN)
 
 
 def round_trip(secret: Secret) -> Secret:
@@ -42,7 +42,7 @@ def round_trip(secret: Secret) -> Secret:
     return Secret.of(secret.as_data(), PATH)
 
 
-def after_phase(phase: str, secret: Secret = BEGUN, run: Run = RUN) -> Secret:
+def after_phase(phase: str, secret: Secret = STARTED, run: Run = RUN) -> Secret:
     """Return the secret after the phase has completed."""
     for name in PHASES[PHASES.index("prepared") + 1 : PHASES.index(phase) + 1]:
         if name not in remaining(secret):
@@ -105,7 +105,7 @@ def test_each_phase_is_idempotent_and_resumable(phase: str) -> None:
 def test_abort_rolls_back_unless_the_old_value_is_already_retired(phase: str, moment: object) -> None:
     secret = during_phase(phase) if moment is during_phase else after_phase(phase)
     if phase == "retired":
-        with pytest.raises(SecretsError, match="postgresql/app: the old value is refused already"):
+        with pytest.raises(SecretsError, match="postgresql/app: the old value is already rejected"):
             abort(PATH, secret, RUN)
         return
     aborted = round_trip(abort(PATH, secret, RUN))
@@ -120,29 +120,29 @@ def test_abort_rolls_back_unless_the_old_value_is_already_retired(phase: str, mo
 
 
 def test_abort_before_the_added_phase_restores_the_old_secret() -> None:
-    assert close(PATH, after_phase("retired", abort(PATH, BEGUN, RUN)), RUN) == OLD
+    assert close(PATH, after_phase("retired", abort(PATH, STARTED, RUN)), RUN) == OLD
 
 
 def test_out_of_order_phase_is_rejected() -> None:
-    with pytest.raises(SecretsError, match=r"after 'prepared' comes \('added',\), not 'switched'"):
-        enter(PATH, BEGUN, "switched", RUN)
+    with pytest.raises(SecretsError, match=r"'prepared' is followed by \('added',\), not 'switched'"):
+        enter(PATH, STARTED, "switched", RUN)
     with pytest.raises(SecretsError, match="'switched' was never entered"):
         finish(PATH, after_phase("verified"), "switched", RUN)
     with pytest.raises(SecretsError, match="'retired' was never entered"):
         finish(PATH, after_phase("drained"), "retired", RUN)
-    with pytest.raises(SecretsError, match="can't be closed before drained, retired"):
+    with pytest.raises(SecretsError, match="cannot be closed before drained, retired"):
         close(PATH, after_phase("switched"), RUN)
-    with pytest.raises(SecretsError, match="no rotation of it is under way"):
+    with pytest.raises(SecretsError, match="no rotation is in progress"):
         enter(PATH, OLD, "added", RUN)
 
 
 def test_second_run_is_refused_while_the_first_holds_the_lease() -> None:
     with pytest.raises(
-        SecretsError, match="alice@laptop, process 1 is at work on its rotation, phase after 'prepared'"
+        SecretsError, match="alice@laptop, process 1 is already rotating it, in the phase after 'prepared'"
     ):
-        begin(PATH, BEGUN, "x", "r2", OTHER)
-    with pytest.raises(SecretsError, match="taken for dead at 2026-11-21T09:10:00Z"):
-        abort(PATH, BEGUN, OTHER)
+        begin(PATH, STARTED, "x", "r2", OTHER)
+    with pytest.raises(SecretsError, match="its lock expires at 2026-11-21T09:10:00Z"):
+        abort(PATH, STARTED, OTHER)
 
 
 @pytest.mark.parametrize(
@@ -154,18 +154,18 @@ def test_second_run_is_refused_while_the_first_holds_the_lease() -> None:
     ],
 )
 def test_takeover_of_a_rotation_fences_the_previous_run(run: Run) -> None:
-    taken = acquire_lease(PATH, BEGUN, run)
+    taken = acquire_lease(PATH, STARTED, run)
     assert taken.journal is not None
-    assert BEGUN.journal is not None
+    assert STARTED.journal is not None
     assert taken.journal.controller == OTHER.controller
-    assert taken.journal.token > BEGUN.journal.token
-    with pytest.raises(SecretsError, match=r"bob@desk, process 2 has taken its rotation over \(token 1"):
+    assert taken.journal.token > STARTED.journal.token
+    with pytest.raises(SecretsError, match=r"bob@desk, process 2 has taken over its rotation \(token 1"):
         enter(PATH, taken, "added", RUN)
 
 
 def test_entering_a_phase_renews_the_lease() -> None:
     later = replace(RUN, now=NOW + timedelta(minutes=9))
-    entered = enter(PATH, BEGUN, "added", later)
+    entered = enter(PATH, STARTED, "added", later)
     assert entered.journal is not None
     assert entered.journal.until == "2026-11-21T09:19:00Z"
 
@@ -205,7 +205,7 @@ def test_rotatable_secret_is_due_once_its_lifetime_has_elapsed(
 
 
 def test_secret_with_a_rotation_in_progress_is_due() -> None:
-    fresh = replace(BEGUN, created="2026-11-21T08:00:00Z")
+    fresh = replace(STARTED, created="2026-11-21T08:00:00Z")
     assert is_due(fresh, NOW)
     assert next_rotation(replace(fresh, policy=Policy(lifetime="1d"))) == datetime(2026, 11, 22, 8, tzinfo=UTC)
 
@@ -225,10 +225,14 @@ SERVED = {"a/one"}
 def test_selection_returns_due_or_named_secrets_and_rejects_others() -> None:
     assert list(select_secrets(SECRETS, [], NOW, SERVED, only_due=True)) == ["a/old"]
     assert list(select_secrets(SECRETS, ["a/fresh", "a/old", "a/fresh"], NOW, SERVED)) == ["a/fresh", "a/old"]
-    with pytest.raises(SecretsError, match=r"a/nothing: is no secret of this site; .* rotated: a/fresh, a/old, a/one"):
+    with pytest.raises(
+        SecretsError, match=r"a/nothing: is not a secret of this site; .* rotated: a/fresh, a/old, a/one"
+    ):
         select_secrets(SECRETS, ["a/nothing"], NOW, SERVED)
     assert list(select_secrets(SECRETS, ["a/one"], NOW, SERVED)) == ["a/one"]
-    with pytest.raises(SecretsError, match=r"b/one: its service knows one value at a time .* none of the house's"):
+    with pytest.raises(
+        SecretsError, match=r"b/one: its service accepts one value at a time .* not managed by Holdfast"
+    ):
         select_secrets(SECRETS, ["b/one"], NOW, SERVED)
     with pytest.raises(SecretsError, match="a/never: is never rotated"):
         select_secrets(SECRETS, ["a/never"], NOW, SERVED)
@@ -243,11 +247,11 @@ def test_begin_rejects_a_secret_that_is_never_rotated() -> None:
 @pytest.mark.parametrize(
     ("data", "message"),
     [
-        ({"slot": "c"}, "x.slot: is 'c', it has to be one of a, b"),
-        ({"journal": {"id": "1"}}, "x.journal: is no journal of a rotation"),
-        ({"journal": vars(BEGUN.journal) | {"token": "1"}}, "x.journal.token: has to be of type int"),
-        ({"journal": None}, "x.journal: is no journal of a rotation"),
-        ({"retired": ""}, "x.retired: has to be a text that is not empty"),
+        ({"slot": "c"}, "x.slot: is 'c', but must be one of a, b"),
+        ({"journal": {"id": "1"}}, "x.journal: is not a valid rotation journal"),
+        ({"journal": vars(STARTED.journal) | {"token": "1"}}, "x.journal.token: must be of type int"),
+        ({"journal": None}, "x.journal: is not a valid rotation journal"),
+        ({"retired": ""}, "x.retired: must be a non-empty string"),
     ],
 )
 def test_corrupt_rotation_entry_is_rejected(data: dict[str, object], message: str) -> None:
@@ -268,9 +272,9 @@ def test_internal_accounts_use_the_plain_name_for_the_first_slot() -> None:
 def test_replace_rotation_has_one_account_and_no_next_credential() -> None:
     """There is only ever one user, and no client logs in with a value that the service does not have yet."""
     single_value = replace(OLD, policy=Policy(rotation="replace"))
-    begun = begin(PATH, single_value, "new", "r1", RUN)
-    assert accounts("postgres", begun, own=True) == [Account("postgres", "old")]
-    assert credential("postgres", begun, "next") is None
-    switched = enter(PATH, after_phase("verified", begun), "switched", RUN)
+    started = begin(PATH, single_value, "new", "r1", RUN)
+    assert accounts("postgres", started, own=True) == [Account("postgres", "old")]
+    assert credential("postgres", started, "next") is None
+    switched = enter(PATH, after_phase("verified", started), "switched", RUN)
     assert accounts("postgres", switched) == [Account("postgres", "new")]
     assert credential("postgres", switched, "previous") == Account("postgres", "old")

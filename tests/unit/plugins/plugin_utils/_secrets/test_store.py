@@ -76,11 +76,11 @@ def test_check_mode_returns_a_stable_placeholder_for_a_missing_secret(path: str)
 @pytest.mark.parametrize(
     ("path", "options", "message"),
     [
-        ("etcd/root", {}, "etcd/root: is not in memory of etcd; the task holdfast.platform.secrets, the first of"),
-        ("pki/root_key", {}, "makes the site's CA"),
-        ("etcd/rot", {}, "nothing declares it: add secrets.rot to roles/etcd/meta/service.yml, or etcd.rot to"),
-        ("shop/key", {}, "nothing declares it: add secrets.key to roles/shop/meta/service.yml, or shop.key to"),
-        ("etcd", {}, "'etcd' is no secret; write <owner>/<name>"),
+        ("etcd/root", {}, "etcd/root: is not in memory of etcd; the task holdfast.platform.secrets, the first in"),
+        ("pki/root_key", {}, "creates the site's CA"),
+        ("etcd/rot", {}, "it is not declared: add secrets.rot to roles/etcd/meta/service.yml, or etcd.rot to"),
+        ("shop/key", {}, "it is not declared: add secrets.key to roles/shop/meta/service.yml, or shop.key to"),
+        ("etcd", {}, "'etcd' is not a secret path; use <owner>/<name>"),
         ("etcd/root", {"version": "next"}, "is not in memory"),
     ],
 )
@@ -105,12 +105,12 @@ def test_declared_policies_combine_deployed_services_and_extra() -> None:
 @pytest.mark.parametrize(
     ("extra", "message"),
     [
-        ({"etcd": {"root": {}}}, "extra.etcd.root: roles/etcd/meta/service.yml declares it already"),
-        ({"etcd": {"Root": {}}}, "'Root' can't name a secret"),
-        ({"../x": {"a": {}}}, "'../x' can't name an owner of secrets"),
+        ({"etcd": {"root": {}}}, "extra.etcd.root: roles/etcd/meta/service.yml already declares it"),
+        ({"etcd": {"Root": {}}}, "'Root' is not a valid name for a secret"),
+        ({"../x": {"a": {}}}, "'../x' is not a valid name for an owner of secrets"),
         ({"shop": {"a": {"length": 1}}}, "extra.shop.a: length is 1"),
-        ({"shop": ["a"]}, "extra.shop: has to be a mapping"),
-        ({"shop": {"a": "b"}}, "extra.shop.a: has to be a mapping"),
+        ({"shop": ["a"]}, "extra.shop: must be a mapping"),
+        ({"shop": {"a": "b"}}, "extra.shop.a: must be a mapping"),
     ],
 )
 def test_invalid_extra_secrets_are_rejected(extra: Any, message: str) -> None:
@@ -161,9 +161,9 @@ def test_secrets_dir_is_required_without_an_inventory_directory() -> None:
 @pytest.mark.parametrize(
     ("variables", "message"),
     [
-        ({"secrets_backend": "vault"}, "secrets_backend: is 'vault', it has to be one of files, kv"),
-        ({"secrets_backend": "kv"}, "secrets_kv: has to be a mapping with url"),
-        ({"secrets_backend": "kv", "secrets_kv": {"url": "x"}}, "secrets_kv.url: has to be https://"),
+        ({"secrets_backend": "vault"}, "secrets_backend: is 'vault', but must be one of files, kv"),
+        ({"secrets_backend": "kv"}, "secrets_kv: must be a mapping with url"),
+        ({"secrets_backend": "kv", "secrets_kv": {"url": "x"}}, "secrets_kv.url: must be https://"),
     ],
 )
 def test_invalid_backend_settings_are_rejected(variables: dict[str, Any], message: str) -> None:
@@ -295,6 +295,6 @@ def test_secrets_in_an_awx_job_project_are_marked_ephemeral(variables: dict[str,
 def test_writing_secrets_to_an_ephemeral_directory_is_refused(tmp_path: Path) -> None:
     (tmp_path / "password").write_text("open", encoding="utf-8")
     store = VaultFiles(tmp_path, Passwords(DataLoader(), str(tmp_path / "password")), passing=True)
-    with pytest.raises(SecretsError, match="would be lost with this job's copy"), store.transaction("shop") as held:
+    with pytest.raises(SecretsError, match="would be lost with this job's checkout"), store.transaction("shop") as held:
         held["key"] = Secret.of({"current": "new", "created": "2026-01-01T00:00:00Z"}, "shop/key")
     assert store.owners() == []

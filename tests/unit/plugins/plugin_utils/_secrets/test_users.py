@@ -18,11 +18,11 @@ KEYS = ("secret", "roles")
 @pytest.mark.parametrize(
     ("declaration", "reason"),
     [
-        pytest.param(None, r"mq\.shop\.secret: has to name a secret", id="no declaration"),
-        pytest.param({"roles": ["a"]}, r"mq\.shop\.secret: has to name a secret", id="no secret"),
+        pytest.param(None, r"mq\.shop\.secret: must name a secret", id="no declaration"),
+        pytest.param({"roles": ["a"]}, r"mq\.shop\.secret: must name a secret", id="no secret"),
         pytest.param(
             {"secret": "a/b", "rolls": 1},
-            r"mq\.shop\.rolls: is not known; a user has secret, roles",
+            r"mq\.shop\.rolls: is unknown; valid keys for a user are secret, roles",
             id="misspelled key",
         ),
     ],
@@ -52,5 +52,7 @@ def test_only_accounts_that_may_log_in_have_a_password(rotation: str, expected: 
 
 def test_user_secret_with_dual_rotation_is_rejected() -> None:
     secret = Secret("today's", "", policy=Policy(rotation="dual"))
-    with pytest.raises(SecretsError, match="mq/shop is 'dual', and a user of MQ has one password: make it 'alternate'"):
+    with pytest.raises(
+        SecretsError, match="mq/shop is 'dual', but MQ allows only one password per user: use 'alternate'"
+    ):
         accounts("mq.shop", "MQ", {}, "mq/shop", secret)

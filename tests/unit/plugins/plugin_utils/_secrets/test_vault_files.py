@@ -85,19 +85,19 @@ def test_exception_in_a_transaction_changes_nothing(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("corruption", "message"),
     [
-        (b"", "was cut off, nothing is left of it"),
-        (b"\n", "was cut off, nothing is left of it"),
+        (b"", "was truncated and is empty"),
+        (b"\n", "was truncated and is empty"),
         (lambda data: data[:10], "is not an Ansible Vault file"),
-        (lambda data: data[:-5], "was cut off, its last line has no end"),
-        (lambda data: data[: data.index(b"\n") + 1], "was cut off or altered"),
-        (lambda data: b"\n".join(data.split(b"\n")[:3]) + b"\n", "was cut off or altered"),
-        (lambda data: b"\n".join([*data.split(b"\n")[:-2], b""]), "was cut off or altered"),
-        (lambda data: data[:-2] + b"z\n", "was cut off or altered"),
+        (lambda data: data[:-5], "was truncated, its last line is incomplete"),
+        (lambda data: data[: data.index(b"\n") + 1], "was truncated or altered"),
+        (lambda data: b"\n".join(data.split(b"\n")[:3]) + b"\n", "was truncated or altered"),
+        (lambda data: b"\n".join([*data.split(b"\n")[:-2], b""]), "was truncated or altered"),
+        (lambda data: data[:-2] + b"z\n", "was truncated or altered"),
         (b"root: {current: hunter2}\n", "is not an Ansible Vault file"),
-        (encrypted("root: {current: hunter2"), "opens, but is no valid YAML (line "),
-        (encrypted("- hunter2\n"), "opens, but is no mapping of secret names"),
+        (encrypted("root: {current: hunter2"), "was decrypted, but is not valid YAML (line "),
+        (encrypted("- hunter2\n"), "was decrypted, but is not a mapping of secret names"),
         (encrypted("root: hunter2\n"), "root: is not a mapping with the key 'current'"),
-        (encrypted("BAD NAME: {current: hunter2}\n"), "'BAD NAME' is no name of a secret"),
+        (encrypted("BAD NAME: {current: hunter2}\n"), "'BAD NAME' is not a valid secret name"),
     ],
 )
 def test_corrupt_file_is_reported_by_path_and_left_unchanged(
@@ -136,10 +136,10 @@ def test_wrong_vault_password_fails_reads_and_writes(
     path = put(tmp_path, root=SECRET)
     before = path.read_bytes()
     wrong = store(tmp_path, "open barley")
-    with pytest.raises(SecretsError, match="none of the vault passwords opens it"):
+    with pytest.raises(SecretsError, match="none of the vault passwords decrypts it"):
         wrong.read("etcd")
     with (
-        pytest.raises(SecretsError, match="none of the vault passwords opens it"),
+        pytest.raises(SecretsError, match="none of the vault passwords decrypts it"),
         wrong.transaction("etcd") as entries,
     ):
         entries["other"] = SECRET
@@ -149,9 +149,9 @@ def test_wrong_vault_password_fails_reads_and_writes(
 def test_missing_vault_password_fails_reads_and_writes(tmp_path: Path) -> None:
     put(tmp_path, root=SECRET)
     no_password = store(tmp_path, None)
-    with pytest.raises(SecretsError, match="there is no vault password; give --vault-password-file"):
+    with pytest.raises(SecretsError, match="no vault password is available; pass --vault-password-file"):
         no_password.read("etcd")
-    with pytest.raises(SecretsError, match="there is no vault password"), no_password.transaction("new") as entries:
+    with pytest.raises(SecretsError, match="no vault password is available"), no_password.transaction("new") as entries:
         entries["root"] = SECRET
     assert not (tmp_path / "new.yml").exists()
 
@@ -191,7 +191,7 @@ def store_with_vault_ids(directory: Path, *identities: str) -> VaultFiles:
 
 def test_new_file_uses_the_vault_id_of_existing_files(tmp_path: Path) -> None:
     both = store_with_vault_ids(tmp_path, "dev", "prod")
-    with pytest.raises(SecretsError, match="the vault ids dev, prod could encrypt it"), both.transaction("etcd"):
+    with pytest.raises(SecretsError, match="any of the vault IDs dev, prod could encrypt it"), both.transaction("etcd"):
         pass
     with store_with_vault_ids(tmp_path, "prod").transaction("etcd") as entries:
         entries["root"] = SECRET
@@ -313,14 +313,14 @@ def test_full_disk_leaves_the_old_file(tmp_path: Path) -> None:
         check=False,
     )
     assert result.returncode != 0
-    assert "can't be written, what was there is unchanged" in result.stderr
+    assert "cannot be written, the previous contents are unchanged" in result.stderr
     assert path.read_bytes() == before
     assert sorted(file.name for file in tmp_path.iterdir()) == [".lock", "etcd.yml"]
 
 
 def test_transaction_fails_if_the_directory_cannot_be_created(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
-    with pytest.raises(SecretsError, match="can't be changed: "), store(tmp_path / "file" / "x").transaction("etcd"):
+    with pytest.raises(SecretsError, match="cannot be changed: "), store(tmp_path / "file" / "x").transaction("etcd"):
         pass
 
 

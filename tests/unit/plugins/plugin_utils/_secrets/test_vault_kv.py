@@ -59,9 +59,9 @@ def test_full_server_disk_fails_the_write_and_keeps_the_old_state(server: FakeKV
     ("content", "message"),
     [
         ({"root": "hunter2"}, "etcd at https://127.0.0.1:"),
-        ({"root": {"created": "hunter2"}}, "root.current: has to be a text that is not empty"),
-        ({"Root": {"current": "hunter2"}}, "'Root' is no name of a secret; correct the entry"),
-        ("hunter2", "the answer is none of a key-value engine of version 2"),
+        ({"root": {"created": "hunter2"}}, "root.current: must be a non-empty string"),
+        ({"Root": {"current": "hunter2"}}, "'Root' is not a valid secret name; correct the entry"),
+        ("hunter2", "the response is not from a KV version 2 engine"),
     ],
 )
 def test_corrupt_entry_is_rejected_without_showing_its_value(server: FakeKV, content: Any, message: str) -> None:
@@ -74,13 +74,16 @@ def test_corrupt_entry_is_rejected_without_showing_its_value(server: FakeKV, con
 @pytest.mark.parametrize(
     ("data", "message"),
     [
-        (None, "secrets_kv: has to be a mapping with url"),
-        ({"url": URL, "token": "x"}, "secrets_kv: unknown key 'token'; known are url, path, mount, ca_file, namespace"),
-        ({}, "secrets_kv.url: has to be https://host:port"),
-        ({"url": "vault:8200"}, "secrets_kv.url: has to be https://host:port"),
-        ({"url": "http://vault.internal:8200"}, "http:// only to this machine"),
-        ({"url": URL, "mount": "/"}, "secrets_kv.mount: has to be a text that is not empty"),
-        ({"url": URL, "mount": 1}, "secrets_kv.mount: has to be a text"),
+        (None, "secrets_kv: must be a mapping with url"),
+        (
+            {"url": URL, "token": "x"},
+            "secrets_kv: unknown key 'token'; valid keys are url, path, mount, ca_file, namespace",
+        ),
+        ({}, "secrets_kv.url: must be https://host:port"),
+        ({"url": "vault:8200"}, "secrets_kv.url: must be https://host:port"),
+        ({"url": "http://vault.internal:8200"}, "http:// is only for localhost"),
+        ({"url": URL, "mount": "/"}, "secrets_kv.mount: must be a non-empty string"),
+        ({"url": URL, "mount": 1}, "secrets_kv.mount: must be a string"),
     ],
 )
 def test_invalid_kv_settings_are_rejected(data: Any, message: str) -> None:
@@ -96,7 +99,7 @@ def test_loopback_requests_bypass_the_proxy(monkeypatch: pytest.MonkeyPatch, hos
             monkeypatch.setenv(name, f"http://127.0.0.1:{proxy.getsockname()[1]}")
         monkeypatch.setattr(vault_kv, "TIMEOUT", 0.5)
         settings = Settings.of({"url": f"http://{host}:{vault.getsockname()[1]}"}, "lab")
-        with refused("does not answer"):
+        with refused("does not respond"):
             VaultKV(settings, {"VAULT_TOKEN": "hunter2"}).read("etcd")
         contacted, _, _ = select.select([proxy, vault], [], [], 0)
         assert contacted == [vault]
@@ -110,11 +113,11 @@ def test_kv_settings_have_defaults_and_allow_http_on_loopback() -> None:
 @pytest.mark.parametrize(
     ("text", "mode", "message"),
     [
-        ("token: hunter2", 0o640, "others can read it (mode 640); chmod 600"),
-        ("token: [hunter2", 0o600, "is no valid YAML"),
-        ("hunter2", 0o600, "has to be a mapping with token, or with role_id and secret_id"),
-        ("role_id: hunter2", 0o600, "has to be a mapping with token, or with role_id and secret_id"),
-        (None, 0, "can't be read: No such file or directory"),
+        ("token: hunter2", 0o640, "is readable by other users (mode 640); chmod 600"),
+        ("token: [hunter2", 0o600, "is not valid YAML"),
+        ("hunter2", 0o600, "must be a mapping of strings, with token or with role_id and secret_id"),
+        ("role_id: hunter2", 0o600, "must be a mapping of strings, with token or with role_id and secret_id"),
+        (None, 0, "cannot be read: No such file or directory"),
     ],
 )
 def test_invalid_credentials_file_is_rejected_without_showing_values(
@@ -136,7 +139,7 @@ def test_namespace_is_sent_to_the_server(server: FakeKV) -> None:
 
 @pytest.mark.parametrize("environment", [{}, {"VAULT_ROLE_ID": "x"}, {"VAULT_TOKEN": ""}])
 def test_missing_credentials_error_names_the_settings_to_use(environment: dict[str, str]) -> None:
-    with refused("there are no credentials; set secrets_kv.credentials_file, or VAULT_TOKEN, or VAULT_ROLE_ID and"):
+    with refused("no credentials found; set secrets_kv.credentials_file, or VAULT_TOKEN, or VAULT_ROLE_ID and"):
         VaultKV(Settings.of({"url": URL}, "lab"), environment).read("etcd")
 
 

@@ -36,7 +36,7 @@ def test_key_file_holds_the_current_version_with_mode_0600(tmp_path: Path) -> No
 def test_file_with_unrelated_content_is_not_overwritten(tmp_path: Path, text: str) -> None:
     file = tmp_path / "key"
     file.write_text(text)
-    with pytest.raises(DeployKeyError, match="holds another key than base/deploy_key"):
+    with pytest.raises(DeployKeyError, match="contains a different key than base/deploy_key"):
         write(file, Secret(OLD, "", next=NEW), check=False)
     assert file.read_text() == text
 
@@ -67,5 +67,5 @@ def test_key_acceptance_is_read_from_ssh_debug_output(status: int, output: str, 
     ],
 )
 def test_inconclusive_ssh_login_raises_an_error(status: int, output: str) -> None:
-    with pytest.raises(DeployKeyError, match="ssh ended with 255 and said"):
+    with pytest.raises(DeployKeyError, match="ssh exited with 255 and printed"):
         was_key_accepted("/tmp/k", status, output)
