@@ -134,10 +134,10 @@ def enter(path: str, secret: Secret, phase: str, run: Run) -> Secret:
     Raises SecretsError if this is not the next phase, or if another run has taken over the rotation.
     """
     journal = _owned_journal(path, secret, run)
-    if remaining(secret)[:1] != (phase,):
-        raise SecretsError(
-            f"{path}: '{journal.phase}' is followed by {remaining(secret)[:1] or 'the end'}, not '{phase}'"
-        )
+    phases = remaining(secret)
+    if phases[:1] != (phase,):
+        expected = f"'{phases[0]}'" if phases else "the end"
+        raise SecretsError(f"{path}: '{journal.phase}' is followed by {expected}, not '{phase}'")
     secret = replace(secret, journal=replace(journal, until=run.until))
     if phase == "switched" and secret.next is not None:
         return replace(

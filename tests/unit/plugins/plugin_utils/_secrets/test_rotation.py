@@ -124,8 +124,10 @@ def test_abort_before_the_added_phase_restores_the_old_secret() -> None:
 
 
 def test_out_of_order_phase_is_rejected() -> None:
-    with pytest.raises(SecretsError, match=r"'prepared' is followed by \('added',\), not 'switched'"):
+    with pytest.raises(SecretsError, match="'prepared' is followed by 'added', not 'switched'"):
         enter(PATH, STARTED, "switched", RUN)
+    with pytest.raises(SecretsError, match="'retired' is followed by the end, not 'added'"):
+        enter(PATH, after_phase("retired"), "added", RUN)
     with pytest.raises(SecretsError, match="'switched' was never entered"):
         finish(PATH, after_phase("verified"), "switched", RUN)
     with pytest.raises(SecretsError, match="'retired' was never entered"):
