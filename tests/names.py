@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""List the names that people write, of this checkout or another one: ``python -m tests.names [DIRECTORY]``.
+"""Add the public names of this checkout, or of another one, to `names.txt`: ``python -m tests.names [DIRECTORY]``.
 
-`names.txt` beside this file holds those of the last release; a house test asks that each goes on working. It is made
-anew with a release: ``python -m tests.names > tests/names.txt``.
+That file holds the names of all releases, and a convention test checks that each still works.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ RELEASED = Path(__file__).with_suffix(".txt")
 
 
 def names(tree: Path) -> Iterator[str]:
-    """Each name with its kind before it: plugins with their options, roles with their variables, keys, commands."""
+    """Yield each public name, prefixed with its kind."""
     for kind in ("filter", "lookup", "modules"):
         for path in (tree / "plugins" / kind).glob("[a-z]*.py"):
             name = f"{kind.removesuffix('s')} {path.stem}"
@@ -34,12 +33,16 @@ def names(tree: Path) -> Iterator[str]:
                 file, *part = fragment.removeprefix("holdfast.platform.").split(".")
                 yield from options(documentation(tree / f"plugins/doc_fragments/{file}.py", *part), name)
             yield from options(document, name)
+            if kind == "modules":
+                yield from (f"result {path.stem}.{key}" for key in documentation(path, "return"))
     for path in (tree / "roles").glob("[a-z]*/defaults/main.yml"):
         role = path.parts[-3]
         yield f"role {role}"
-        # Also what a default reads: so an old name goes on working.
+        # Includes the variables that a default reads, which is how a deprecated variable keeps working.
         text = re.sub(r"(^|\s)#.*", "", path.read_text(encoding="utf-8"))
         yield from (f"variable {name}" for name in re.findall(rf"(?<![\w./'-]){role}_\w+", text))
+    for path in (tree / "roles").glob("*/meta/alerts.yml"):
+        yield from (f"alert {name}" for name in re.findall(r"- alert: (\w+)", path.read_text(encoding="utf-8")))
     yield from (f"playbook {path.stem}" for path in (tree / "playbooks").glob("*.yml"))
     makefile = (tree / "Makefile").read_text(encoding="utf-8")
     for targets in re.findall(r"^([a-z][a-z -]*):(?!=)", makefile, re.MULTILINE):
@@ -50,23 +53,24 @@ def names(tree: Path) -> Iterator[str]:
 
 
 def documentation(path: Path, part: str = "documentation") -> Mapping[str, Any]:
-    """What a plugin, or a part of a fragment, documents, without importing it."""
+    """Parse a documentation string of a plugin or fragment, without importing the file."""
     for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
         if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == part.upper():
-            return dict(yaml.safe_load(ast.literal_eval(node.value)))
+            return dict(yaml.safe_load(ast.literal_eval(node.value)) or {})
     return {}
 
 
 def options(entry: Mapping[str, Any], above: str) -> Iterator[str]:
-    """The options of a plugin, or of an option, by all names that they have."""
+    """Yield the options of a plugin or the suboptions of an option, with their aliases and choices."""
     for option, about in (entry.get("options") or entry.get("suboptions") or {}).items():
         for name in (option, *about.get("aliases", ())):
             yield f"{above}.{name}"
+            yield from (f"{above}.{name}={choice}" for choice in about.get("choices", ()))
             yield from options(about, f"{above}.{name}")
 
 
 def keys(schema: Mapping[str, Any], shared: Mapping[str, Any], above: str) -> Iterator[str]:
-    """The keys that a JSON schema knows; `*` stands for a name of one's own."""
+    """Yield the keys of a JSON Schema. `*` is a list item or a name that the user chooses."""
     schema = shared[schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
     for name, part in schema.get("properties", {}).items():
         yield f"{above}.{name}"
@@ -80,4 +84,5 @@ def keys(schema: Mapping[str, Any], shared: Mapping[str, Any], above: str) -> It
 
 
 if __name__ == "__main__":
-    print("\n".join(sorted(set(names(Path(sys.argv[1]) if sys.argv[1:] else ROOT)))))
+    known = {*RELEASED.read_text(encoding="utf-8").splitlines(), *names(Path(sys.argv[1]) if sys.argv[1:] else ROOT)}
+    RELEASED.write_text("".join(f"{name}\n" for name in sorted(known)), encoding="utf-8")

@@ -58,9 +58,9 @@ DEFAULT_RETENTION = {"hourly": 24, "daily": 7, "weekly": 4, "monthly": 12}
 
 _UNIT = """# Ansible managed
 [Unit]
-Description=Copy {title} into its repositories
+Description=Back up {title}
 After={after} network-online.target
-# A member that just starts, or a store that does, is no reason for an alarm: five times, two minutes apart.
+# The member or a backup store may still be starting: try five times, two minutes apart.
 StartLimitIntervalSec=30min
 StartLimitBurst=5
 
@@ -75,7 +75,7 @@ NoNewPrivileges=true
 """
 _TIMER = """# Ansible managed
 [Unit]
-Description=Copy {title} into its repositories, {calendar}
+Description=Back up {title}, {calendar}
 
 [Timer]
 OnCalendar={calendar}

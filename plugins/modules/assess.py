@@ -32,7 +32,7 @@ options:
         would mistake that server for a member. Unreachable hosts are left for the operation to handle.
     type: str
     choices: [inspected, reported, managed]
-    default: looked
+    default: inspected
   service:
     description: With O(state=managed), the service whose data is checked. Defaults to all services of the host.
     type: str

@@ -74,7 +74,7 @@ def test_deploy_starts_nothing_during_an_unfinished_restore(cluster: Cluster) ->
     for parts in (TAGS, ("--tags", "kubernetes")):
         refused = lab.play(SITE, *parts)
         assert refused.returncode != 0
-        assert "a restore of kubernetes, begun at" in " ".join(refused.stdout.split())
+        assert "a restore of kubernetes, started at" in " ".join(refused.stdout.split())
         assert not lab.run(CONTROL[0], "pgrep -x kube-apiserver", check=False)
     assert_succeeded(lab.make("restore", "SERVICE=kubernetes"))
     assert_unchanged(lab.play(SITE, *TAGS))

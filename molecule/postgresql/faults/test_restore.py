@@ -204,7 +204,7 @@ def test_restore_to_transaction_is_inspected_aborted_inspected_and_promoted(
     assert other.returncode != 0
     assert "postgresql_restore_abandon" in other.stdout
     site = lab.play(SITE, "--tags", "postgresql")
-    assert "keeps patroni.service stopped and has not ended" in " ".join(site.stdout.split())
+    assert "is unfinished and keeps patroni.service stopped" in " ".join(site.stdout.split())
 
     restore_successfully(lab, abandon=True)
     assert stored_ids(lab, cluster) == before

@@ -57,7 +57,7 @@ def hold(service: str, units: Iterable[str], root: Path = HELD, way_back: str = 
     root.mkdir(mode=0o700, parents=True, exist_ok=True)
     started_at = datetime.now(timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
     for unit in units:
-        message = f"a restore of {service}, begun at {started_at}, keeps {unit} stopped and has not ended"
+        message = f"a restore of {service}, started at {started_at}, is unfinished and keeps {unit} stopped"
         durable.write(root / unit, f"{message}\n{way_back}" if way_back else message)
 
 

@@ -128,7 +128,7 @@ class Client:
         except FileNotFoundError as error:  # a local certificate file
             raise UnreachableError(f"{url}: {error}") from error
         except (OSError, http.client.HTTPException) as error:
-            raise ResponseLostError(f"{url}: {error or 'timed out'}") from error
+            raise ResponseLostError(f"{url}: {str(error) or 'timed out'}") from error
         except ValueError as error:
             raise FailedError(f"{url}: the response to {method} {path} is not JSON: {error}") from error
 

@@ -110,7 +110,7 @@ class Client:
                     raise UnknownOutcome(
                         f"consul {url} did not report the outcome of {method} {endpoint}: {error}"
                     ) from error
-                reasons.append(f"{url}: {error or type(error).__name__}")
+                reasons.append(f"{url}: {str(error) or type(error).__name__}")
                 continue
             except Refused as refusal:
                 if refusal.status < HTTPStatus.INTERNAL_SERVER_ERROR or ACL_NOT_FOUND in str(refusal):

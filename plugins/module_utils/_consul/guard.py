@@ -54,7 +54,7 @@ class State:
         remaining = sum(1 for server in voters if server.name != name and not self.view.health_problem(server.name))
         quorum = len(voters) // 2 + 1
         if remaining < quorum:
-            problems.append(f"{remaining} healthy of {len(voters)} voters would be left, and the quorum is {quorum}")
+            problems.append(f"{remaining} of {len(voters)} voters would remain healthy, but the quorum is {quorum}")
         return problems
 
     def successor(self, name: str) -> str:

@@ -69,7 +69,7 @@ class KeepAliveClient(Client):
         except (OSError, http.client.HTTPException) as error:
             self._connection.close()
             self._connection = None
-            raise ResponseLostError(f"{url}: {error or 'timed out'}") from error
+            raise ResponseLostError(f"{url}: {str(error) or 'timed out'}") from error
         if response.status >= http.HTTPStatus.BAD_REQUEST:
             reason = self.explain(response.status, text.decode(errors="replace").strip(), method)
             raise FailedError(f"{url}: {reason}", response.status)

@@ -185,7 +185,7 @@ def plan(
     absent = [name for name in wanted_members if name not in reachable]
     if absent:
         raise Failed(
-            f"{', '.join(absent)} can't be reached: a member that returns with its old data while the others are "
+            f"{', '.join(absent)} cannot be reached: a member that returns with its old data while the others are "
             "stopped would become the leader; start it, or remove it from the cluster (holdfast remove)"
         )
     in_progress = pending(states)

@@ -14,9 +14,9 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import ALERTS
 
-#: An Alertmanager matcher or a PromQL label matcher. Inside YAML or JSON text, its quotes may be escaped or doubled.
+#: An Alertmanager or PromQL matcher, but no URL parameter. In YAML or JSON text, quotes may be escaped or doubled.
 _MATCHER = re.compile(
-    r"""(?P<label>\balertname"?\s*)(?P<operator>=~|!~|!=|=)(?P<space>\s*)"""
+    r"""(?P<label>(?<![?&])\balertname"?\s*)(?P<operator>=~|!~|!=|=)(?P<space>\s*)"""
     r"""(?:(?P<quote>\\?"|''?|`)(?P<quoted>[^\n]*?)(?P=quote)|(?P<bare>[^\s,}"']+))"""
 )
 #: A comparison in a Go template. `eq` accepts any number of alternatives.

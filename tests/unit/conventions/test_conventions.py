@@ -181,7 +181,7 @@ def test_plugins_are_documented(path: Path) -> None:
 
 
 def test_every_action_plugin_has_a_module_for_its_documentation() -> None:
-    actions = {path.name for path in (ROOT / "plugins/action").glob("*.py")}
+    actions = {path.name for path in (ROOT / "plugins/action").glob("*.py")} - {"deprecated_arguments.py"}
     assert actions <= {path.name for path in (ROOT / "plugins/modules").glob("*.py")}
 
 

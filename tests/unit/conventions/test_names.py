@@ -1,19 +1,106 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Public names of the last release keep working."""
+"""Released public names keep working, and the collection itself uses only the current ones."""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
+from functools import reduce
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat import deprecated_names as deprecated
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import module_arguments, rename_keys
 from tests.names import RELEASED, ROOT, names, options
 
-ADVICE = """people write these names. Keep the old ones working, and say there what replaces them:
-an option by `aliases`, a variable by a default that reads it (`role_new: "{{ role_old | default(5) }}"`)"""
+ADVICE = """users write these names. Keep them working through _compat/deprecated_names.py, or give a role variable
+a default that reads the old one (`role_new: "{{ role_old | default(5) }}"`)"""
+ROUTING = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]
+SCHEMA_KEYS = {
+    "service": deprecated.DESCRIPTOR_KEYS,
+    "artifacts": deprecated.LOCK_KEYS,
+    "dashboard": {old.replace(".", ".*."): new for old, new in deprecated.DASHBOARD_KEYS.items()},
+}
 
 
-def test_public_names_of_the_last_release_still_exist() -> None:
-    removed = set(RELEASED.read_text(encoding="utf-8").splitlines()) - set(names(ROOT))
-    assert not removed, f"{', '.join(sorted(removed))}: {ADVICE}"
+def redirected(kind: str, plugin: str) -> str:
+    route = ROUTING.get("modules" if kind in ("module", "result") else kind, {}).get(plugin, {})
+    return route.get("redirect", plugin).rpartition(".")[2]
+
+
+def current(name: str) -> str:
+    """Translate a name of `names.txt` as a run would."""
+    kind, _, rest = name.partition(" ")
+    path, equals, value = rest.partition("=")
+    owner, *keys = path.split(".")
+    owner = redirected(kind, owner)
+    data: Any = reduce(lambda inner, key: {key: inner}, reversed(keys), value)
+    if kind == "alert":
+        owner = deprecated.ALERTS.get(owner, owner)
+    elif kind == "module" and keys:
+        data = module_arguments(owner, data)
+    elif kind in ("key", "result"):
+        data = rename_keys(data, (SCHEMA_KEYS if kind == "key" else deprecated.RESULTS).get(owner, {}))
+    while isinstance(data, dict):
+        ((key, data),) = data.items()
+        owner += f".{key}"
+    return f"{kind} {owner}{equals}{data}"
+
+
+def test_released_names_still_work() -> None:
+    existing = set(names(ROOT))
+    any_value = existing - {name.partition("=")[0] for name in existing if "=" in name}
+    released = {name: current(name) for name in RELEASED.read_text(encoding="utf-8").splitlines()}
+    removed = [old for old, new in released.items() if new not in existing and new.partition("=")[0] not in any_value]
+    assert not removed, f"{', '.join(removed)}: {ADVICE}"
+
+
+def test_modules_with_deprecated_names_are_routed_through_the_translation() -> None:
+    routed = {module for module, route in ROUTING["modules"].items() if "action_plugin" in route}
+    assert routed == {*deprecated.OPTIONS, *deprecated.VALUES, *deprecated.RESULTS, "silence"}
+
+
+def module_calls(data: Any) -> Iterator[tuple[str, dict[str, Any]]]:
+    if isinstance(data, dict):
+        for key, value in data.items():
+            if str(key).startswith("holdfast.platform.") and isinstance(value, dict):
+                yield key.rpartition(".")[2], value
+    for child in data.values() if isinstance(data, dict) else data if isinstance(data, list) else ():
+        yield from module_calls(child)
+
+
+@pytest.mark.parametrize("directory", ["roles", "playbooks"])
+def test_tasks_use_only_current_names(directory: str) -> None:
+    calls = [
+        (path, *call)
+        for path in (ROOT / directory).rglob("*.yml")
+        for call in module_calls(yaml.load(path.read_text(encoding="utf-8"), yaml.CBaseLoader))  # noqa: S506 - strings only
+    ]
+    assert len(calls) > 20
+    for path, module, arguments in calls:
+        assert (redirected("module", module), module_arguments(module, arguments)) == (module, arguments), path
+
+
+def test_upgrade_page_lists_every_rename() -> None:
+    page = set(re.findall(r"\w+", Path(ROOT, "docs/upgrading.md").read_text(encoding="utf-8")))
+    tables = [
+        *deprecated.OPTIONS.values(),
+        *(values for by_option in deprecated.VALUES.values() for values in by_option.values()),
+        *deprecated.RESULTS.values(),
+        *SCHEMA_KEYS.values(),
+        deprecated.ALERTS,
+        deprecated.METRICS,
+        *(
+            {old: route["redirect"] for old, route in routes.items() if "redirect" in route}
+            for routes in ROUTING.values()
+        ),
+    ]
+    assert {name.rpartition(".")[2] for table in tables for pair in table.items() for name in pair} - page == set()
 
 
 def test_option_alias_preserves_the_old_name_and_its_suboptions() -> None:

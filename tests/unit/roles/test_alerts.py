@@ -5,16 +5,15 @@
 
 from __future__ import annotations
 
-import shutil
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
 import yaml
 
+from tests.debian_tools import tool
 from tests.unit.conventions.test_docs import ROOT, anchors
 
 RULES = sorted((ROOT / "roles").glob("*/meta/alerts.yml"))
@@ -69,21 +68,7 @@ def test_groups_with_recording_rules_are_tested_in_a_fixed_order(path: Path) -> 
 
 @pytest.fixture(scope="session")
 def promtool() -> str:
-    """Return the installed promtool, or one extracted from the Debian package without installing it."""
-    binary = ROOT / ".cache/promtool"
-    if found := shutil.which("promtool") or (binary.is_file() and str(binary)):
-        return found
-    binary.parent.mkdir(exist_ok=True)
-    with TemporaryDirectory(dir=binary.parent) as directory:
-        for package in ("promtool", "prometheus"):  # up to Debian 12, promtool is in the prometheus package
-            argv = ["apt-get", "download", package]
-            outcome = subprocess.run(argv, cwd=directory, capture_output=True, text=True, check=False)
-            for archive in Path(directory).glob("*.deb"):
-                subprocess.run(["dpkg-deb", "-x", archive, directory], check=True)
-            if (unpacked := Path(directory, "usr/bin/promtool")).is_file():
-                unpacked.replace(binary)
-                return str(binary)
-    pytest.skip(f"no promtool here, and apt gives none: {outcome.stderr.strip()}; the scenario `prometheus` has one")
+    return tool("promtool", "promtool", "prometheus")  # up to Debian 12, promtool is in the prometheus package
 
 
 @pytest.mark.parametrize("path", RULES, ids=name)

@@ -41,32 +41,32 @@ C_DOWN = healthy_except(server("c", healthy=False, alive=False), unreachable={"c
         pytest.param(
             C_DOWN,
             "b",
-            ["c is unreachable: refused", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c is unreachable: refused", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="another server is down",
         ),
         pytest.param(
             healthy_except(server("c", healthy=False, alive=False)),
             "b",
-            ["c is down", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c is down", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="another server is partitioned",
         ),
         pytest.param(
             healthy_except(unreachable={"c": "refused"}),
             "b",
-            ["c is unreachable: refused", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c is unreachable: refused", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="another server has just died",
         ),
         pytest.param(
             healthy_except(leaderless=frozenset("c")),
             "b",
-            ["c has no contact with the leader yet", "1 healthy of 3 voters would be left, and the quorum is 2"],
+            ["c has no contact with the leader yet", "1 of 3 voters would remain healthy, but the quorum is 2"],
             id="another server has just started",
         ),
         pytest.param(C_DOWN, "c", [], id="the server itself is down"),
         pytest.param(
             healthy_except(server("c", voter=False)),
             "b",
-            ["c is not a voter yet", "1 healthy of 2 voters would be left, and the quorum is 2"],
+            ["c is not a voter yet", "1 of 2 voters would remain healthy, but the quorum is 2"],
             id="another server is not a voter yet",
         ),
         pytest.param(
@@ -74,14 +74,14 @@ C_DOWN = healthy_except(server("c", healthy=False, alive=False), unreachable={"c
             "b",
             [
                 "c is not healthy: it lags behind the leader or has lost contact",
-                "1 healthy of 3 voters would be left, and the quorum is 2",
+                "1 of 3 voters would remain healthy, but the quorum is 2",
             ],
             id="another server lags",
         ),
         pytest.param(
             ClusterView(NAMES, {}, {name: server(name) for name in "ab"}),
             "b",
-            ["c has not joined the cluster", "1 healthy of 2 voters would be left, and the quorum is 2"],
+            ["c has not joined the cluster", "1 of 2 voters would remain healthy, but the quorum is 2"],
             id="another server never joined",
         ),
         pytest.param(

@@ -76,7 +76,7 @@ def test_different_target_is_refused_while_a_restore_is_in_progress(phase: str, 
 @pytest.mark.parametrize(
     ("statuses", "reason"),
     [
-        (ALL[:2], "c1 can't be reached"),
+        (ALL[:2], "c1 cannot be reached"),
         (tuple(replace(member, free=100) for member in ALL), "b1: the backup needs 0.0 GB more"),
         (
             (replace(ALL[0], operation=in_progress()), replace(ALL[1], operation=in_progress()), ALL[2]),
