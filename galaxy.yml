@@ -1,7 +1,7 @@
 ---
 namespace: holdfast
 name: platform
-version: 0.1.0
+version: 0.2.0
 readme: README.md
 description: Deploys and operates a highly available platform on bare-metal and VM fleets across failure zones
 authors:
@@ -11,7 +11,10 @@ license:
 tags: [infrastructure, database, monitoring, networking, linux, security, kubernetes, postgresql, redis, rabbitmq, elasticsearch, consul, kong, backup]
 dependencies: {}
 repository: https://example.org/holdfast/platform
-# The archive holds what a user runs; what belongs to the checkout, its tests and its labs stays here.
+homepage: https://example.org/holdfast/platform
+documentation: https://example.org/holdfast/platform/docs
+issues: https://example.org/holdfast/platform/issues
+# The archive has only what users run, without the tests, labs and development files.
 build_ignore:
   - "*.tar.gz"
   - .ansible

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-DOCUMENTATION = """
+DOCUMENTATION = r"""
 name: progress
 type: stdout
 short_description: Compact progress output with statistics for each service
@@ -22,6 +22,7 @@ description:
   - Under C(ansible-runner), this is the base class of the runner's callback, and it does not move the cursor.
 options:
   stats_file:
+    version_added: 0.2.0
     description: File to which the statistics of the table are written as JSON.
     type: path
     env:

@@ -37,6 +37,8 @@ options:
     description: The content of all template files. If omitted, templates are not checked.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -23,6 +23,8 @@ options:
     description: The directory for the files.
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

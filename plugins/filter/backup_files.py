@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: backup_files
 short_description: Build the files that back up a service to its repositories
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the restic settings and credentials, the backup script, and its systemd service and timer.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: bootstrap_host
 short_description: Select the host that bootstraps a Kubernetes cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the host whose bootstrap was interrupted. Otherwise returns the first host by name, if no host belongs to a
@@ -19,6 +19,8 @@ options:
       - The membership state of each host in the run, by name, as returned by M(holdfast.platform.kubernetes_member).
     type: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: dashboard_page
 short_description: Render a site's dashboards as a single HTML page
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Renders a self-contained HTML file with all charts. The page loads no external resources.
@@ -35,6 +35,8 @@ options:
     description: Name of the site.
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -18,6 +18,8 @@ options:
     description: Routes, inhibit rules, receivers, rule groups or file contents.
     type: raw
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

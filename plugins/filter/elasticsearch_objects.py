@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: elasticsearch_objects
 short_description: Merge Elasticsearch objects of one kind from a variable and from files
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the objects in the format of M(holdfast.platform.elasticsearch_state). Cluster settings are flattened to
@@ -30,6 +30,8 @@ options:
     type: list
     elements: dict
     default: []
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

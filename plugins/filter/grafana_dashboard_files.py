@@ -27,6 +27,8 @@ options:
     description: The UID of the Prometheus data source.
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

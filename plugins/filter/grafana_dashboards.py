@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: grafana_dashboards
 short_description: Convert dashboards to Grafana's JSON model
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Each dashboard has variables to select zones and, if there are several, a Prometheus server.
@@ -23,6 +23,8 @@ options:
     description: The directory for the files on the host.
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -22,6 +22,8 @@ options:
     description: The settings to merge over the defaults, as in C(grafana_settings).
     type: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

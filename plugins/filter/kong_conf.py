@@ -19,6 +19,8 @@ options:
     description: The settings by name.
     type: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

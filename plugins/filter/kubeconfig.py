@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: kubeconfig
 short_description: Issue a kubeconfig for a Kubernetes user
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Generates a private key, signs a client certificate for a user, and returns both in a kubeconfig. No host is
@@ -38,6 +38,8 @@ options:
     description: Lifetime of the certificate, such as V(12h).
     type: str
     default: 12h
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

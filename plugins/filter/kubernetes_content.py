@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: kubernetes_content
 short_description: Convert a site's declared Kubernetes resources to API objects
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Builds manifests for namespaces, priority classes, storage classes and local volumes, and returns the labels,
@@ -28,6 +28,8 @@ options:
     description: The pool of each node.
     type: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

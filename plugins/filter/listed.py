@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: listed
 short_description: Convert a comma-separated string to a list
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns a list unchanged, and splits a string at commas. Without it, Jinja treats a string as a list of characters.

@@ -24,6 +24,8 @@ options:
     required: true
 author:
   - Holdfast founders (@holdfast)
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: public_key
 short_description: Derive the public key from a PEM private key
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Derives the public key of a secret of kind V(ec_key), on the controller.
@@ -17,6 +17,8 @@ options:
     description: The private key, not protected by a passphrase.
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: rabbitmq_conf
 short_description: Render settings as rabbitmq.conf lines
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Renders one line for each setting, and quotes values that contain C(#).
@@ -18,6 +18,8 @@ options:
     description: The settings by name.
     type: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: rabbitmq_problem
 short_description: Return the first error in the declared RabbitMQ objects and plugins
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Runs the checks of M(holdfast.platform.rabbitmq_state) on the controller, before any host is changed.
@@ -32,6 +32,8 @@ options:
     type: list
     elements: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: rabbitmq_size
 short_description: Convert a size in RabbitMQ notation to bytes
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - RabbitMQ reads C(2GB) as decimal and C(2GiB) as binary, and accepts neither fractions nor spaces.
@@ -17,6 +17,8 @@ options:
     description: The size.
     type: raw
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

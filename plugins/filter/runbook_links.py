@@ -23,6 +23,8 @@ options:
     description: The URL of the page. An empty string removes the links.
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: typed
 short_description: Convert a size, duration, count or retention map of a role
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Converts a variable to the type that C(types) in the role's descriptor declares for it, and checks its range.

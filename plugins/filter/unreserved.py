@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: unreserved
 short_description: Reject site settings that override a setting that the role reserves
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the settings unchanged if none of them conflicts with a value that the role must set itself.
@@ -28,6 +28,8 @@ options:
       are equivalent.
     type: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

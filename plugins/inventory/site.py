@@ -38,6 +38,7 @@ options:
     type: str
     required: true
   backups:
+    version_added: 0.2.0
     description: Whether the site needs backups. If so, a site without a C(backup_store) causes a warning.
     type: bool
     default: true

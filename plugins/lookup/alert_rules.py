@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: alert_rules
 short_description: Get the alerting rules of the site's services
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads C(meta/alerts.yml) next to the descriptor of each service that has hosts in this inventory. The file is a
@@ -20,6 +20,8 @@ options:
     description: This lookup takes no terms.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

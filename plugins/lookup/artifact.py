@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: artifact
 short_description: Look up an artifact's version in the lock file
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the site's lock file, or the collection's C(artifacts.lock.yml) if the site has none.
@@ -27,6 +27,8 @@ seealso:
   - module: holdfast.platform.artifact
   - plugin: holdfast.platform.image
     plugin_type: lookup
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: backup_accounts
 short_description: List the accounts that services need on a backup store
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns one account for each service in the inventory that takes backups according to the service catalog.
@@ -18,6 +18,8 @@ options:
     description: This lookup takes no terms.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

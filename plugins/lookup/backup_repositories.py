@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: backup_repositories
 short_description: List the backup repositories of a service
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the SFTP connection details of every host in the C(backup_store) group. The list is empty if the group has

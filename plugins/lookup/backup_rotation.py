@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: backup_rotation
 short_description: List the backup SSH keys in a rotation phase, and the logins that test them
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - The keys are the C(backup_ssh) secrets of services that take backups, and C(backup_store/host_key).
@@ -20,6 +20,8 @@ options:
     type: list
     elements: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

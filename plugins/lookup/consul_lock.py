@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: consul_lock
 short_description: Get the path of a lock file that pins a given Consul version
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - A new member needs the version that its cluster runs, even if the site's lock file already pins the next one.
@@ -30,6 +30,8 @@ options:
     type: path
     vars:
       - name: mirror_directory
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

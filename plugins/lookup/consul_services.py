@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: consul_services
 short_description: Get the Consul service definitions for this host
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Includes the site's services on this host whose descriptor has C(login) or C(probe). Each is registered with its
@@ -31,6 +31,8 @@ options:
     description: The ACL token that registers the services.
     type: str
     default: ""
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: consul_tokens
 short_description: Get Consul ACL tokens with their currently valid secrets
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Takes tokens by name. Each has a C(secret) with the alphabet C(uuid), and is granted C(policies), C(roles) and
@@ -20,6 +20,8 @@ options:
     type: list
     elements: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: controller
 short_description: The identity of the current run, for messages and locks
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the user, machine and process ID of the run. The value is the same for all hosts and tasks of one run.
@@ -17,6 +17,8 @@ options:
     description: Not used.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: credentials
 short_description: Get the user, password and servers for a host's applications
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Completes a list of credentials for M(holdfast.platform.credentials). Each entry names one of the site's secrets.
@@ -33,6 +33,8 @@ options:
     type: str
     choices: [current, next, retired]
     default: current
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: documents
 short_description: The content of YAML, JSON or text files, without templating
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads files such as Prometheus rules, dashboards, exports and manifests. Their C({{ }}) is left alone.

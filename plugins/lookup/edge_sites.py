@@ -38,6 +38,8 @@ options:
       - Without them, no backend name is resolved per request.
     type: str
     default: ''
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: elasticsearch_users
 short_description: List Elasticsearch users and their currently valid passwords
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Takes a mapping of users by name. Each has a C(secret), C(roles) as a list or a space-separated string, and an
@@ -28,6 +28,8 @@ options:
         C(credentials_files), and C(since) is the Unix timestamp at which they received the new password.
     type: bool
     default: false
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -17,6 +17,8 @@ options:
     description: This lookup takes no terms.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

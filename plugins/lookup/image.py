@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: image
 short_description: Look up a container image's reference in the lock file
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the site's lock file, or the collection's C(artifacts.lock.yml) if the site has none.

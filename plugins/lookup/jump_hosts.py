@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: jump_hosts
 short_description: List the site's SSH jump hosts
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads C(ansible_ssh_common_args), C(ansible_ssh_extra_args) and C(ansible_ssh_args) of all hosts from the inventory,

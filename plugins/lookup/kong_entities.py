@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: kong_entities
 short_description: Build Kong's declarative configuration
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Validates C(kong_services), C(kong_consumers), C(kong_certificates) and C(kong_plugins). Looks up the members of
@@ -28,6 +28,8 @@ options:
     description: The values of the variables in those files, by name.
     type: dict
     default: {}
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

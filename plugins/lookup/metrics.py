@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: metrics
 short_description: Get the metrics endpoints of the site's services
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads C(metrics) from the descriptor of each service that has hosts in this inventory.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: of_hosts
 short_description: The value of an inventory variable on other hosts of the site
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Unlike C(hostvars), this also covers hosts that a controller omits from the run, as AWX does with disabled hosts

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: plays
 short_description: A playbook with one play for each service that supports an operation
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Writes the plays in catalog order to the run's temporary directory, and returns the path of the file.
@@ -19,6 +19,8 @@ options:
     description: An operation, such as V(main) or V(backup).
     type: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: postgresql_roles
 short_description: PostgreSQL roles with their currently valid passwords
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Accepts roles in the format of M(holdfast.platform.postgresql_state). A role with the key C(secret) gets its
@@ -31,6 +31,8 @@ options:
         V(drained).
     type: bool
     default: false
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

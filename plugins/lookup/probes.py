@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: probes
 short_description: Get the blackbox probe targets of the site and the hosts that probe them
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads C(probe), or C(login) as a fallback, from the descriptor of each service that has hosts in this inventory.
@@ -19,6 +19,8 @@ options:
     description: This lookup takes no terms.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: public_keys
 short_description: The public keys of an SSH key secret of the site
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the public key of every version that is in use or about to be, the current version first. A server
@@ -23,6 +23,8 @@ options:
     description: Return only this version. The list is empty if the secret has no such version.
     type: str
     choices: [current, next, previous, retired]
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

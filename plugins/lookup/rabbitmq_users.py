@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: rabbitmq_users
 short_description: Return RabbitMQ users with their currently valid passwords
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Takes a mapping of users by name. Each user has a C(secret), and can have C(tags), C(limits), C(permissions) and
@@ -29,6 +29,8 @@ options:
         V(drained) phase.
     type: bool
     default: false
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: redis_users
 short_description: Redis users with their currently valid passwords
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Takes a mapping of users by name. Each user has a C(secret) and the C(keys) patterns that it can access.
@@ -30,6 +30,8 @@ options:
         old password.
     type: bool
     default: false
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

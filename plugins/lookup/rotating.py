@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: rotating
 short_description: List a service's secrets that this run is rotating and that are at a given phase
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Lists the secrets that a role's C(rotate) entry point works on, as C(owner/name). These are the service's own
@@ -19,6 +19,8 @@ options:
     type: list
     elements: str
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

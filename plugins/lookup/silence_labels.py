@@ -24,6 +24,8 @@ options:
     description: Whether to check the values.
     type: bool
     default: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

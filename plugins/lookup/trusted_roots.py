@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: trusted_roots
 short_description: Get the root certificates that the site's hosts trust
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Returns the root certificate of the site CA. During a CA rotation, it returns both the old and the new root.
@@ -18,6 +18,8 @@ options:
     description: This lookup takes no terms.
     type: list
     elements: str
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

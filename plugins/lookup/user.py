@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: user
 short_description: The user that the current value of a secret belongs to
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - For the accounts that services use with each other. If the secret alternates, the user switches between C(<user>)

@@ -19,6 +19,8 @@ options:
     type: list
     elements: dict
     required: true
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

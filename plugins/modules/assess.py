@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: assess
 short_description: Check existing hosts for conflicts before the first deployment
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -75,6 +75,8 @@ notes:
   - The variables V(base_firewall), V(base_ssh_root) and V(base_users) are interpreted as in the C(base) role.
 seealso:
   - module: holdfast.platform.host_health
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -39,6 +39,8 @@ options:
     description: The RV(host) of each host from the previous operation, by name.
     type: dict
     default: {}
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

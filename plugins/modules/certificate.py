@@ -52,6 +52,7 @@ options:
     type: dict
     default: {}
   trust_effects:
+    version_added: 0.2.0
     description:
       - Effects to apply in addition to O(effects) when the trusted roots in C(ca.crt) change. Use this for units that
         read the roots only at startup, such as etcd, or that have no certificate of their own.
@@ -68,6 +69,7 @@ options:
     description: Internal. The request that the action plugin sends to the host.
     type: dict
   mark:
+    version_added: 0.2.0
     description: Internal. The key under which the module caches its result, so that the next run can skip the call.
     type: str
     default: ''

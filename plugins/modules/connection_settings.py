@@ -35,6 +35,8 @@ options:
     description: Whether to include the user's password.
     type: bool
     default: false
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: consul_health
 short_description: Check a Consul cluster from one of its hosts
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
   - Detects declared servers that are missing, down, non-voting or lagging; undeclared servers; a missing leader; mixed
     versions; mismatched gossip keys; and keys that are readable without a token.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.consul
 attributes:
   check_mode:

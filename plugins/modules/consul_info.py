@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: consul_info
 short_description: Find the version of Consul that a host must run
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -45,6 +45,8 @@ options:
     description: Whether to check an upgrade to O(version).
     type: bool
     default: false
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

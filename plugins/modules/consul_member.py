@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: consul_member
 short_description: Bootstrap a Consul cluster, or remove a server or an agent from it
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     belongs to a cluster is left unchanged.
   - O(state=absent) removes a stopped or dead server or agent from the cluster.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.consul
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: consul_resolver
 short_description: Make a host resolve .consul names through its DNS forwarder
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -32,6 +32,8 @@ options:
     type: str
     choices: [present, verified]
     default: present
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,13 +8,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: consul_restore
 short_description: Restore a Consul cluster from a backup
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - Performs the steps of the C(restore) operation of the C(consul) role. Each step is safe to rerun.
   - The cluster stays online. Its previous state is saved to a file on the host that runs the module.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.consul
 attributes:
   check_mode:

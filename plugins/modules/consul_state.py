@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: consul_state
 short_description: Reconcile Consul with a site's declared state
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -20,6 +20,7 @@ description:
     recorded in Consul under C(holdfast/<owner>/changes/).
   - If the ACL system is not bootstrapped yet, bootstraps it with the first of O(tokens).
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.consul
 attributes:
   check_mode:

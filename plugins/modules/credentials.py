@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: credentials
 short_description: Write and test the credential files of a host's applications
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -138,6 +138,8 @@ options:
 seealso:
   - plugin: holdfast.platform.credentials
     plugin_type: lookup
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: deploy_key
 short_description: Manage the SSH key that the controller logs in with
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -43,6 +43,8 @@ notes:
   - Test logins require the C(ssh) connection plugin.
 seealso:
   - module: holdfast.platform.ssh_host_keys
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: elasticsearch_clients
 short_description: Wait for old Elasticsearch client connections to close
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     its application received the new password keeps using the old one.
   - After the timeout, fails with the address and user agent of each remaining connection.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:

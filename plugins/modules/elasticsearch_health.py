@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: elasticsearch_health
 short_description: Check an Elasticsearch cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
   - The documents, one per member, are stored in the dedicated index C(holdfast-verify). Nothing else is changed.
   - Warns if the other zones lack the disk space to rebuild the shards of a failed zone.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.elasticsearch
 options:
   becomes:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: elasticsearch_member
 short_description: Bootstrap an Elasticsearch cluster, or remove a member
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
   - A member that is already in a cluster is left alone.
   - Does not stop a member. Use M(holdfast.platform.member) for that, between O(state=leaving) and O(state=absent).
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:

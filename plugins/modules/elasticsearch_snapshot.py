@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: elasticsearch_snapshot
 short_description: Take, verify and restore snapshots of an Elasticsearch cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -24,6 +24,7 @@ description:
     never replaced. It fails if snapshots of several clusters match.
   - O(operation=list) returns all snapshots, or those that contain O(indices).
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: elasticsearch_state
 short_description: Manage the settings, templates, roles and users of an Elasticsearch cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -18,6 +18,7 @@ description:
     are left alone. Indices are not managed.
   - Fails, naming the feature, if the installed distribution does not support a declared object.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:

@@ -17,6 +17,7 @@ description:
     revoked from the role.
   - Undeclared users and roles are left unchanged.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
 attributes:
   check_mode:
@@ -31,6 +32,7 @@ options:
     type: str
     required: true
   administrators:
+    version_added: 0.2.0
     description:
       - Users with full access. Defaults to O(user). Must include V(root).
     type: list

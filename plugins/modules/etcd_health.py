@@ -16,6 +16,7 @@ description:
   - Reports declared members that are missing, down, learners or lagging; undeclared members; a missing leader; alarms;
     a nearly full database; and disabled authentication, unless O(user) is empty.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
 attributes:
   check_mode:

@@ -22,6 +22,7 @@ description:
     leadership. The removal is refused unless a majority of the other members responds. Run it on any host that can
     reach them.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
 attributes:
   check_mode:
@@ -62,6 +63,7 @@ options:
     type: str
     default: etcd.service
   timeout:
+    version_added: 0.2.0
     description: Seconds to wait for a learner to catch up.
     type: int
     default: 120

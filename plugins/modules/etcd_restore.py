@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_restore
 short_description: Restore one member of an etcd cluster from a backup
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -23,6 +23,7 @@ description:
   - The new cluster has a new token, and its revision is 1,000,000,000 higher than that of the backup, so that no client
     sees the revision decrease.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
 attributes:
   check_mode:

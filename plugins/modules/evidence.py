@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: evidence
 short_description: Record an operation in the site's audit log, and verify the log
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -88,6 +88,8 @@ notes:
   - The variable V(evidence_file) sets the path. The default is C(evidence.jsonl) next to the secrets directory.
 seealso:
   - module: holdfast.platform.secrets
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,13 +8,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: grafana_teams
 short_description: Manage Grafana teams and their folder permissions
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - Creates missing teams and folders. A folder that teams list is restricted to those teams and to administrators.
   - Unlisted teams and folders are left unchanged. Manage team membership in Grafana.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.prometheus
 attributes:
   check_mode:

@@ -28,6 +28,7 @@ options:
     elements: str
     default: []
   failed_units:
+    version_added: 0.2.0
     description: Whether to report every failed unit on the host when checking O(units), regardless of its service.
     type: bool
     default: false
@@ -55,11 +56,13 @@ options:
         type: str
         required: true
   certificates:
+    version_added: 0.2.0
     description:
       - The directory where M(holdfast.platform.certificate) stores the certificates of all services.
         A certificate is reported once it is past five sixths of its lifetime.
     type: path
   urls:
+    version_added: 0.2.0
     description: URLs that must respond to a GET request with status 200.
     type: list
     elements: dict

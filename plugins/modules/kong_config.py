@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kong_config
 short_description: Apply a declarative configuration to Kong
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -76,6 +76,8 @@ options:
       - Seconds to wait while Kong is busy, its database is unavailable, or an upstream has no healthy target.
     type: int
     default: 60
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

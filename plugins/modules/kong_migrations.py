@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kong_migrations
 short_description: Migrate Kong's database schema to the installed Kong version
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -41,6 +41,8 @@ options:
     description: Seconds to wait for another migration. A killed migration holds the lock for one minute.
     type: int
     default: 150
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

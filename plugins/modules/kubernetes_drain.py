@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_drain
 short_description: Drain, uncordon or delete Kubernetes nodes
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -20,6 +20,7 @@ description:
   - With O(state=released), nodes that this module drained are uncordoned once they are ready. A manually cordoned node
     stays cordoned.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_encryption
 short_description: Reload encryption keys and re-encrypt the Secrets of a Kubernetes cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
   - V(rewritten) rewrites all Secrets unless they are all encrypted with the first key already, and verifies the result
     directly in etcd.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
   - holdfast.platform.kubernetes
 attributes:

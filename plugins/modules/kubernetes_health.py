@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_health
 short_description: Check the health of a Kubernetes cluster from a control plane node
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
     cordoned; kubelets without a certificate; pending certificate signing requests; DNS failures at the Service address
     or at any replica; and missing metrics.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_identity
 short_description: Issue per-node credentials for joining a Kubernetes cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     enough to join. A node cannot use it to impersonate another node.
   - The result contains private keys, so set C(no_log) on the task.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_member
 short_description: Bootstrap or join a Kubernetes cluster with kubeadm, and reconcile the control plane
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -25,6 +25,7 @@ description:
     subdirectory of the data directory.
   - An interrupted operation resumes on the next run. During a restore, the module fails without changing anything.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.guard
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_nodes
 short_description: Manage the labels, annotations, taints and serving certificates of Kubernetes nodes
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -19,6 +19,7 @@ description:
   - Approves kubelet serving certificate requests (CSRs) that contain only the node's declared names and addresses, and
     waits until every reachable kubelet has its certificate. Other CSRs stay pending, with a warning.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

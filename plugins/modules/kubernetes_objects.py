@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_objects
 short_description: Apply a set of objects to a Kubernetes cluster and prune undeclared ones
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -22,6 +22,7 @@ description:
   - Namespaces and CRDs are applied first, and admission webhooks last. Deployments wait up to a minute for nodes to
     become ready, because pods stay on the node where they are first scheduled.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

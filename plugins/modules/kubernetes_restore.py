@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_restore
 short_description: Restore one control plane node of a Kubernetes cluster from a backup
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -22,6 +22,7 @@ description:
     history.
   - Revisions are bumped by 1,000,000,000 from those in the backup, so that no client sees the revision decrease.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_survivor
 short_description: Recover a Kubernetes cluster from quorum loss on its last control plane node
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     (etcd, C(--force-new-cluster)). Other nodes then join as usual.
   - Fails without changing anything while etcd has a leader or another member responds.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.etcd
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_token
 short_description: Create a short-lived bootstrap token for joining a Kubernetes cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
     M(holdfast.platform.kubernetes_identity).
   - The result contains the token, so set C(no_log) on the task.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_tokens
 short_description: Reissue Kubernetes service account tokens with a new signing key
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -18,6 +18,7 @@ description:
   - With O(state=renewed), waits until no pod on this node has such a token and applications have read their new tokens.
   - With O(state=reissued), reissues the tokens stored in Secrets. Run this step on a control plane node.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.kubernetes
 attributes:
   check_mode:

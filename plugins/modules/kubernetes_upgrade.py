@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_upgrade
 short_description: Run the steps of a Kubernetes cluster upgrade
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -21,6 +21,7 @@ description:
     the node is ready. A control plane node needs O(guard), because its static pods may restart too.
   - Each step is idempotent, so rerunning all steps resumes an interrupted upgrade.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.guard
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: logs
 short_description: Search the logs of all hosts
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -99,6 +99,8 @@ options:
     description: Seconds to wait for logs from O(hosts).
     type: int
     default: 0
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,13 +8,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: logs_indices
 short_description: Apply the replica count to existing log and trace indices
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - An index template only affects new indices. This module sets the replica count of existing open daily indices.
   - Warns if the configured retention needs more shards than the cluster allows while one zone is down.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.elasticsearch
 attributes:
   check_mode:

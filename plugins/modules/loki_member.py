@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: loki_member
 short_description: Check the Loki ring, or remove a member from it
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -52,6 +52,8 @@ options:
     description: Seconds to wait for a running member to flush its logs.
     type: int
     default: 600
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -82,6 +82,7 @@ options:
         description: Password of this user.
         type: str
   state:
+    version_added: 0.2.0
     description:
       - V(started) means enabled and running, with RV(steps) for O(effects).
       - V(stopped) means stopped in reverse order, and disabled. A failed unit counts as stopped.
@@ -89,6 +90,7 @@ options:
     choices: [started, stopped]
     default: started
   restoring:
+    version_added: 0.2.0
     description: Whether the call is a step of a restore, and releases the units that the restore kept stopped.
     type: bool
     default: false

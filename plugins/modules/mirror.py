@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: mirror
 short_description: Fill a directory with the artifacts that hosts install
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Downloads artifacts from upstream releases, or builds them from the Go module proxy and assembles container images
@@ -55,6 +55,8 @@ options:
     type: path
 seealso:
   - module: holdfast.platform.artifact
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

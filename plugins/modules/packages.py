@@ -39,6 +39,7 @@ options:
     type: dict
     default: {}
   pins:
+    version_added: 0.2.0
     description:
       - By package, the only version (V(8.19.4)) or series (V(8.19)) that apt may choose from now on. An empty value
         removes the pin.
@@ -46,11 +47,13 @@ options:
     type: dict
     default: {}
   defer:
+    version_added: 0.2.0
     description:
       - Install nothing, and return RV(missing) and RV(versions). For roles that choose a version before they install.
     type: bool
     default: false
   users:
+    version_added: 0.2.0
     description:
       - System users that must exist, each with a group of the same name. Use this for software that has no package to
         create its user.
@@ -58,6 +61,7 @@ options:
     elements: str
     default: []
   data:
+    version_added: 0.2.0
     description:
       - The version that any existing service data on the host must have. Packages of a different major version cannot
         use the data, so nothing is installed on a mismatch. The same applies if the data directory is a mount point
@@ -77,6 +81,7 @@ options:
         type: str
         required: true
   requires:
+    version_added: 0.2.0
     description: Host requirements. If any is not met, nothing is changed and all unmet requirements are reported.
     type: dict
     suboptions:
@@ -122,6 +127,7 @@ options:
         type: str
         default: ''
   mark:
+    version_added: 0.2.0
     description: Internal. The key under which the module caches its result, so that the next run can skip it.
     type: str
     default: ''

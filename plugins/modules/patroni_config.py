@@ -26,6 +26,7 @@ description:
   - In check mode, if nothing is running at any of the addresses, reports the entire configuration as a change.
   - Run it with C(run_once) on any host that can reach the REST API.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.guard
 options:
   urls:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: pgbackrest_keys
 short_description: Rotate the passphrase of pgBackRest repositories
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -46,6 +46,8 @@ options:
     type: dict
 seealso:
   - module: holdfast.platform.restic_keys
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

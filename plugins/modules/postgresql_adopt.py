@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_adopt
 short_description: Bootstrap a PostgreSQL cluster from the data of an existing server
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -23,6 +23,7 @@ description:
   - On other hosts with an existing server, refuses to create a member until O(confirm_data_loss) names that server.
     The server is then stopped, and its data is kept.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.guard
   - holdfast.platform.postgresql_recovery
 options:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_backup
 short_description: Take a full backup of a PostgreSQL cluster in every backup store
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -38,6 +38,8 @@ options:
     description: Timeout in seconds for the backups.
     type: int
     default: 86400
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_backup_health
 short_description: Check the backups of a PostgreSQL cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -36,6 +36,8 @@ options:
     description: Seconds to wait for the initial backup of a new cluster.
     type: int
     default: 180
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_bootstrap_check
 short_description: Refuse to bootstrap a PostgreSQL cluster if backups of a previous one exist
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -18,6 +18,7 @@ description:
     stay in the stores either way.
   - Removes the abandoned cluster's keys from etcd, because Patroni would otherwise wait for its leader forever.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.guard
 options:
   stanza:

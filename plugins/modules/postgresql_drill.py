@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_drill
 short_description: Restore the latest PostgreSQL backup on an empty host and verify it
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -20,6 +20,7 @@ description:
     the queries, tests the logins and performs a write.
   - With O(state=absent) the server and its data are removed.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.postgresql_recovery
 options:
   state:

@@ -48,6 +48,7 @@ options:
     type: bool
     default: true
   timeout:
+    version_added: 0.2.0
     description: Seconds to wait for the cluster to become healthy before reporting a problem.
     type: int
     default: 15
@@ -74,6 +75,7 @@ options:
         type: bool
         default: false
   server:
+    version_added: 0.2.0
     description: The local server and a superuser on it. If omitted, the databases are not checked.
     type: dict
     suboptions:
@@ -109,6 +111,8 @@ options:
     description: Settings that must be in effect, in any spelling that PostgreSQL accepts.
     type: dict
     default: {}
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

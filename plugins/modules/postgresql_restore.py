@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_restore
 short_description: Perform one step of a point-in-time recovery (PITR) of a Patroni cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -20,6 +20,7 @@ description:
   - A record on the restored member tracks progress, so every step can be rerun after an interruption. During the
     restore, C(patroni.service) is masked on the members that must not run.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.guard
   - holdfast.platform.postgresql_recovery
 options:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_sessions
 short_description: Wait until roles have no sessions on a PostgreSQL member
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -44,6 +44,8 @@ options:
     description: Seconds that must pass without a session, because a client may have just read the old credential.
     type: int
     default: 5
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -45,6 +45,7 @@ options:
     description: The password of O(user).
     type: str
   other_passwords:
+    version_added: 0.2.0
     description:
       - Other passwords that O(user) may still have, for example during a rotation. If one of them is accepted, it is
         replaced with O(password).
@@ -109,6 +110,8 @@ attributes:
     description: Shows the statements, without passwords and verifiers.
 author:
   - Holdfast founders (@holdfast)
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,13 +8,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: prometheus_health
 short_description: Check Prometheus scrape targets, rules and alert delivery
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - Fails with a list of all problems. It reports targets that return no metrics, each with the reason, rules that fail
     to evaluate, and Alertmanagers that do not have the always-firing C(Watchdog) alert.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.prometheus
 attributes:
   check_mode:

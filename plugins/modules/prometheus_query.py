@@ -8,12 +8,13 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: prometheus_query
 short_description: Run Prometheus range queries over the last few hours
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
   - Runs all queries in one task. A query that Prometheus rejects does not affect the others.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.prometheus
 attributes:
   check_mode:

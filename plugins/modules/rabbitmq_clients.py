@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_clients
 short_description: Wait until users have no RabbitMQ connections
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     connections.
   - On timeout, fails with the user, address and name of each remaining connection.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_flags
 short_description: Enable the feature flags of a RabbitMQ cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
   - Experimental flags are not changed. An enabled flag cannot be disabled again.
   - The flag C(khepri_db) migrates the metadata store, and is enabled only with O(khepri).
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:

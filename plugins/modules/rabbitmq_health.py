@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_health
 short_description: Check a RabbitMQ cluster from one of its hosts
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     undeclared, alarms, quorum queues and streams with missing or offline replicas, and disabled feature flags.
   - Publishes and consumes a test message on a quorum queue through this member. The queue expires automatically.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:

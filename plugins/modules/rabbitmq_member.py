@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_member
 short_description: Manage a host's membership in a RabbitMQ cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -21,6 +21,7 @@ description:
     under-replicated stream. Otherwise, the guard would refuse every restart.
   - Does not start the server. Use M(holdfast.platform.member) for that.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:

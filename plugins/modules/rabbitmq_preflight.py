@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_preflight
 short_description: Inspect a RabbitMQ host before anything is installed or configured
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -35,6 +35,8 @@ options:
     description: The server's data directory. It need not exist yet.
     type: path
     default: /var/lib/rabbitmq/mnesia
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_restore
 short_description: Restore RabbitMQ definitions from a backup
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -18,6 +18,7 @@ description:
   - Run M(holdfast.platform.rabbitmq_state) first. An object that was declared at the time of the backup and is missing
     after that was removed from the inventory, and is not restored.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:

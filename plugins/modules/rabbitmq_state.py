@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rabbitmq_state
 short_description: Reconcile the objects of a RabbitMQ cluster with the declared state
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -19,6 +19,7 @@ description:
   - Fails before making any change if an existing queue or exchange differs from its declaration, because they are
     immutable.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.rabbitmq
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_adopt
 short_description: Seed a new Redis cluster with the data of an existing server
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -36,6 +36,8 @@ options:
     description: The systemd unit, which is the same for the existing and the new server.
     type: str
     default: redis-server.service
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

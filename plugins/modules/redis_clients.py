@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_clients
 short_description: Wait until Redis connections opened before a cutoff time are closed
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     application received the new password used the old one.
   - Queries all members. On timeout, fails with the user, address and name of each remaining connection.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.redis
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_forget
 short_description: Remove a member from the Sentinels of a Redis cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
   - Fails while the member is still the primary, or while another member is not in service. Stop the member first, or
     the Sentinels rediscover it.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.redis
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_health
 short_description: Check a Redis cluster from one of its hosts
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -18,6 +18,7 @@ description:
   - With Redis Cluster, writes a key to each shard, following redirections from this member, and reads it from the
     shard's replicas. Every slot must be served and have a replica in another zone.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.redis
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_member
 short_description: Prepare a host to join a Redis cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -20,6 +20,7 @@ description:
     start loads.
   - Does not start anything. Pass RV(effects) to M(holdfast.platform.member) for that.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.redis
   - holdfast.platform.redis.member
 attributes:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_restore
 short_description: Restore one member of a Redis cluster from a backup
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -113,6 +113,8 @@ options:
     type: list
     elements: str
     default: [redis-sentinel.service, redis-server.service]
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

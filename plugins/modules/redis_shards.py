@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_shards
 short_description: Bootstrap and reconcile the shards of a Redis Cluster
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -20,6 +20,7 @@ description:
   - If one zone has so many primaries that losing it would stop the cluster, a replica in another zone is promoted
     without losing writes.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.redis
 attributes:
   check_mode:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: redis_state
 short_description: Reconcile users, settings and the Sentinel of a Redis member
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -17,6 +17,7 @@ description:
   - Applies the settings that need no restart. Configures the Sentinel through commands, and never writes its file.
   - Waits until the member is in service.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.redis
   - holdfast.platform.redis.member
 attributes:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: restic_keys
 short_description: Rotate the passphrase of a service's restic repositories
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -45,6 +45,8 @@ notes:
   - Run it on one member at a time (C(throttle=1)). Concurrent runs could add the same passphrase twice.
 seealso:
   - module: holdfast.platform.restic
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -66,6 +66,8 @@ options:
     description: Timeout for each wait, in seconds.
     type: int
     default: 600
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -59,6 +59,8 @@ options:
     description: The new leader for a switchover. Defaults to the best candidate.
     type: str
     default: ""
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

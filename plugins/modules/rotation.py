@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: rotation
 short_description: Maintain the journal of secret rotations
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -85,6 +85,8 @@ seealso:
     plugin_type: lookup
   - plugin: holdfast.platform.postgresql_roles
     plugin_type: lookup
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -39,6 +39,7 @@ options:
     type: dict
     default: {}
   confirm_data_loss:
+    version_added: 0.2.0
     description:
       - Confirms permanent data loss. Use the names from the error message, such as V(secrets/4f6a9c01be27).
     type: list

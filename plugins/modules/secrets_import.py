@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: secrets_import
 short_description: Import existing values into the site's secrets backend
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads a file of passwords, keys or CA parts that are already in use, and stores them as the current values
@@ -40,6 +40,8 @@ options:
 seealso:
   - module: holdfast.platform.secrets
   - module: holdfast.platform.secrets_move
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

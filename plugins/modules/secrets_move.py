@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: secrets_move
 short_description: Migrate the site's secrets to the other backend
-version_added: 0.1.0
+version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Copies all secrets, with every version, policy and journal, from Ansible Vault files to a key-value server or
@@ -39,6 +39,8 @@ options:
 seealso:
   - module: holdfast.platform.secrets
   - module: holdfast.platform.secrets_import
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: sftp_login
 short_description: Test the client keys and host keys of SFTP servers
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -66,6 +66,8 @@ notes:
 seealso:
   - plugin: holdfast.platform.backup_rotation
     plugin_type: lookup
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

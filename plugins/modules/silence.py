@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: silence
 short_description: Create or expire an Alertmanager silence
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -16,6 +16,7 @@ description:
     Alertmanager that responds, which replicates the change to the others.
   - Changes nothing if the alerts are already silenced for at least that long.
 extends_documentation_fragment:
+  - holdfast.platform.internal
   - holdfast.platform.prometheus
 attributes:
   check_mode:

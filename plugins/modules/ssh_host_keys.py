@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ssh_host_keys
 short_description: Generate, verify and retire sshd host keys
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -53,6 +53,8 @@ notes:
   - Use O(state=trimmed) only after sshd has been reloaded without the old keys.
 seealso:
   - module: holdfast.platform.rotation
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

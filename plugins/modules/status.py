@@ -58,6 +58,8 @@ options:
     type: list
     elements: str
     default: []
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

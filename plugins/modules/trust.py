@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: trust
 short_description: Test which CAs a host trusts and which certificates it serves during a CA rotation
-version_added: 0.1.0
+version_added: 0.2.0
 author:
   - Holdfast founders (@holdfast)
 description:
@@ -53,6 +53,8 @@ notes:
 seealso:
   - module: holdfast.platform.certificate
   - module: holdfast.platform.rotation
+extends_documentation_fragment:
+  - holdfast.platform.internal
 """
 
 EXAMPLES = r"""

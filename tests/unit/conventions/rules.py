@@ -338,7 +338,7 @@ def documented(path: Path) -> list[str]:
     if kind == "modules":
         attributes = documentation.get("attributes") or {}
         missing = [key for key in ("check_mode", "diff_mode") if key not in attributes]
-        fragments = documentation.get("extends_documentation_fragment")
+        fragments = set(documentation.get("extends_documentation_fragment", ())) - {"holdfast.platform.internal"}
         violations += [f"{path}: attributes have no {key}" for key in missing if not fragments]
     return violations
 

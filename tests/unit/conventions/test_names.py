@@ -16,7 +16,7 @@ import yaml
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat import deprecated_names as deprecated
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import module_arguments, rename_keys
-from tests.names import RELEASED, ROOT, names, options
+from tests.names import RELEASED, ROOT, documentation, names, options
 
 ADVICE = """users write these names. Keep them working through _compat/deprecated_names.py, or give a role variable
 a default that reads the old one (`role_new: "{{ role_old | default(5) }}"`)"""
@@ -101,6 +101,17 @@ def test_upgrade_page_lists_every_rename() -> None:
         ),
     ]
     assert {name.rpartition(".")[2] for table in tables for pair in table.items() for name in pair} - page == set()
+
+
+@pytest.mark.parametrize(("kind", "directory"), [("Module", "modules"), ("Lookup", "lookup"), ("Filter", "filter")])
+def test_plugins_are_listed_as_public_or_marked_as_internal(kind: str, directory: str) -> None:
+    (row,) = re.findall(rf"(?m)^\| {kind} \|(.*)", Path(ROOT, "docs/architecture.md").read_text(encoding="utf-8"))
+    unmarked = {
+        path.stem
+        for path in (ROOT / "plugins" / directory).glob("[a-z]*.py")
+        if "holdfast.platform.internal" not in documentation(path).get("extends_documentation_fragment", ())
+    }
+    assert unmarked == set(re.findall(r"\w+", row))
 
 
 def test_option_alias_preserves_the_old_name_and_its_suboptions() -> None:

@@ -40,7 +40,9 @@ def test_units_held_by_a_restore_are_refused_until_released(tmp_path: Path) -> N
     check_held(units, tmp_path / "held")
     hold("kubernetes", units[:1], tmp_path / "held")
     check_held(units[1:], tmp_path / "held")
-    with pytest.raises(Failed, match=r"a restore of kubernetes, started at 20.*, is unfinished and keeps kubelet\.service stopped"):
+    with pytest.raises(
+        Failed, match=r"a restore of kubernetes, started at 20.*, is unfinished and keeps kubelet\.service stopped"
+    ):
         check_held(units, tmp_path / "held")
     hold("kubernetes", units[:1], tmp_path / "held", way_back="call for help")
     with pytest.raises(Failed, match=r"stopped\. Wait .* or call for help$"):
