@@ -45,6 +45,7 @@ plugin_routing:
     rabbitmq_member: {action_plugin: holdfast.platform.deprecated_arguments}
     rabbitmq_restore: {action_plugin: holdfast.platform.deprecated_arguments}
     rabbitmq_state: {action_plugin: holdfast.platform.deprecated_arguments}
+    redis_forget: {action_plugin: holdfast.platform.deprecated_arguments}
     redis_member: {action_plugin: holdfast.platform.deprecated_arguments}
     redis_restore: {action_plugin: holdfast.platform.deprecated_arguments}
     redis_shards: {action_plugin: holdfast.platform.deprecated_arguments}

@@ -20,7 +20,7 @@ pools:
     tier: ops
     services: [prometheus, alertmanager, blackbox_exporter]
     generate: {zones: [a, b], per_zone: 1, first: 61}           # watch-a1 is 10.79.1.61
-  tell:                                                         # with a third Alertmanager, two remain after the loss of any zone
+  paging:                                                       # with a third Alertmanager, two remain after the loss of any zone
     tier: ops
     services: [alertmanager]
-    generate: {zones: [c], per_zone: 1, first: 71}              # tell-c1 is 10.79.3.71
+    generate: {zones: [c], per_zone: 1, first: 71}              # paging-c1 is 10.79.3.71

@@ -19,7 +19,7 @@ from tests.metrics import instant_query
 #: These tests depend on the hosts of this scenario's site. The `site` scenario has different hosts.
 collect_ignore = ["tests/test_prometheus.py"] if os.environ.get("HOLDFAST_SITE", "monitoring") != "monitoring" else []
 SERVERS = ("watch-a1", "watch-b1")
-ALERTMANAGERS = ("tell-c1", *SERVERS)
+ALERTMANAGERS = ("paging-c1", *SERVERS)
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 #: Prints the status and body of a GET request, or the TLS error. Arguments: the URL, a client certificate and its key.
 HTTP_GET_SCRIPT = """

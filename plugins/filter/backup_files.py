@@ -120,7 +120,7 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
     if not repositories:
         return {}
     config_dir, script_dir = f"/etc/holdfast/backup/{service}", f"/usr/local/lib/holdfast/{service}"
-    names = {"place": config_dir, "programs": script_dir, **spec}
+    names = {"place": config_dir, **spec}
     root = str(Path("/data", spec["directory"]))
     settings = {
         "service": service,

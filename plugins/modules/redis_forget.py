@@ -49,7 +49,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-told:
+reset:
   description: The Sentinels that were reset.
   type: list
   elements: str
@@ -106,7 +106,7 @@ def main() -> None:
     except Failed as error:
         module.fail_json(msg=f"redis: {error}")
     members = sorted(other for other in params["members"] if other != name)
-    module.exit_json(changed=bool(stale), told=stale, leader=leader, members=members)
+    module.exit_json(changed=bool(stale), reset=stale, leader=leader, members=members)
 
 
 if __name__ == "__main__":

@@ -43,7 +43,7 @@ set -a
 . /etc/holdfast/etcd/etcdctl.env
 etcdctl get --prefix shop/ --count-only --write-out fields | grep Count
 """
-#: The commands that docs/operations/assess.md tells users to run before `holdfast deploy`.
+#: The commands in docs/operations/assess.md that precede `holdfast deploy`.
 PREPARATION = instructions(
     (ROOT / "docs/operations/assess.md").read_text(encoding="utf-8").partition("clears the way")[2]
 )[:-1]

@@ -20,7 +20,7 @@ from tests.lab import engine
 pytestmark = pytest.mark.full  # each test runs a playbook on five hosts
 
 SITE = "ansible-playbook holdfast.platform.site --tags base,etcd"
-#: The file that the page tells readers to write, and the command that it tells them to run.
+#: The file that the page's readers write, and the command that they run.
 (FILE, TEXT), (_, NAVIGATOR) = instructions((ROOT / "docs/operations/ways.md").read_text(encoding="utf-8"))
 
 

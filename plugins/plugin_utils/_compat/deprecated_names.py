@@ -75,6 +75,7 @@ RESULTS: dict[str, dict[str, str]] = {
     "postgresql_backup": _STATISTICS,
     "postgresql_drill": _STATISTICS,
     "rabbitmq_restore": _STATISTICS,
+    "redis_forget": {"told": "reset"},
     "redis_restore": _STATISTICS,
     "restic": _STATISTICS,
 }

@@ -95,7 +95,7 @@ func TestALineWithoutAMessageIsFoundByWhatItSays(t *testing.T) {
 }
 
 func TestALineThatLokiRefusesHoldsNoOtherBack(t *testing.T) {
-	// A line that is too old is taken with the time of now, and one that is never taken is given up.
+	// A line that is too old is taken with the time of now, and one that is never accepted is dropped.
 	made, found := newTarget(t, func(line string, its time.Time) bool {
 		return line == "never" || line == "old" && its.Equal(at)
 	})

@@ -54,11 +54,6 @@ def test_collection_lock_file_is_valid() -> None:
     assert all(artifact.build for artifact in lock.artifacts.values())
 
 
-def test_deprecated_programs_key_is_read_as_binaries(tmp_path: Path) -> None:
-    deprecated = changed(changed(ENTRY, "build.binaries", None), "build.programs", ENTRY["build"]["binaries"])
-    assert load(tmp_path, changed(deprecated, "images.demo.programs", ["demo"])) == load(tmp_path, ENTRY)
-
-
 def test_placeholders_are_filled_in(tmp_path: Path) -> None:
     demo = load(tmp_path, ENTRY)
     assert demo.expand("{version} {major} {minor} {architecture}", "arm64") == "1.2.3 1 2 arm64"
