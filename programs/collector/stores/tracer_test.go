@@ -148,9 +148,9 @@ func TestASpanHasTheFormThatJaegerReads(t *testing.T) {
 	if start := int64(got["startTime"].(float64)); start != at.UnixMicro() || int64(got["startTimeMillis"].(float64)) != at.UnixMilli() {
 		t.Errorf("it starts at %d", start)
 	}
-	event := got["logs"].([]any)[0].(map[string]any)["fields"].([]any)[0].(map[string]any)
-	if event["key"] != "event" || event["value"] != "retry" {
-		t.Errorf("its event is %v", event)
+	field := got["logs"].([]any)[0].(map[string]any)["fields"].([]any)[0].(map[string]any)
+	if field["key"] != "event" || field["value"] != "retry" {
+		t.Errorf("its event is %v", field)
 	}
 	for _, checked := range []string{"startTime", "startTimeMillis", "logs"} {
 		delete(got, checked)

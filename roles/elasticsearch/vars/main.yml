@@ -174,7 +174,8 @@ __elasticsearch_state: >-
   {{ __elasticsearch_access | combine(__elasticsearch_objects, {'users': lookup('holdfast.platform.elasticsearch_users', elasticsearch_users)}) }}
 
 __elasticsearch_snapshot_args: >-
-  {{ __elasticsearch_access | combine({'repositories': __elasticsearch_backup_repositories, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}
+  {{ __elasticsearch_access
+     | combine({'repositories': __elasticsearch_backup_repositories, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}
 
 # A member responds even before it has a master. A later task checks whether a cluster exists.
 __elasticsearch_ready:

@@ -5,7 +5,7 @@
     urls:
       - url: "{{ __kong_ready }}"
         ca: "{{ __kong_pki }}/ca.crt"
-        failure_message: "{{ 'Kong has no configuration loaded, or its database is unreachable' if __kong_has_database else 'Kong has no configuration loaded' }}"
+        failure_message: "Kong has no configuration loaded{{ ', or its database is unreachable' if __kong_has_database else '' }}"
 
 - name: Verify the configuration and the upstreams
   holdfast.platform.kong_config:

@@ -28,7 +28,8 @@
     adopt: "{{ site_adopt | default([]) }}"
     confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
     bootstrap: "{{ __postgresql_new }}"
-    members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map(attribute='__postgresql_available.stdout_lines', default=[]))) }}"
+    members: >-
+      {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars) | map(attribute='__postgresql_available.stdout_lines', default=[]))) }}
     version: "{{ postgresql_version }}"
     stanza: "{{ postgresql_cluster_name }}"
     bin_dir: "{{ __postgresql_bin }}"

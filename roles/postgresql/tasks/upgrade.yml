@@ -64,20 +64,23 @@
     quiet: true
   vars:
     __postgresql_majors: >-
-      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_upgrade_query', 'stdout']) | map('split', '|') | map('first') | map('int') | unique | list }}
+      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_upgrade_query', 'stdout'])
+         | map('split', '|') | map('first') | map('int') | unique | list }}
   run_once: true
 
 - name: Check that no long transaction would be aborted
   ansible.builtin.assert:
     that: __postgresql_transaction_ages | max <= postgresql_upgrade_longest_transaction | int
     fail_msg: >-
-      a transaction has been open for {{ __postgresql_transaction_ages | max }} s on {{ dict(__postgresql_transaction_ages | zip(ansible_play_hosts))[__postgresql_transaction_ages | max] }};
+      a transaction has been open for {{ __postgresql_transaction_ages | max }} s
+      on {{ dict(__postgresql_transaction_ages | zip(ansible_play_hosts))[__postgresql_transaction_ages | max] }};
       an upgrade would abort it. Wait for it to finish, end it (ROLLBACK PREPARED if it is prepared), or raise postgresql_upgrade_longest_transaction
       ({{ postgresql_upgrade_longest_transaction }})
     quiet: true
   vars:
     __postgresql_transaction_ages: >-
-      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_upgrade_query', 'stdout']) | map('split', '|') | map('last') | map('int') | list }}
+      {{ ansible_play_hosts | map('extract', hostvars, ['__postgresql_upgrade_query', 'stdout'])
+         | map('split', '|') | map('last') | map('int') | list }}
   run_once: true
 
 - name: Run the rolling upgrade
