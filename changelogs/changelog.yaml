@@ -154,6 +154,7 @@ releases:
         - Online rotation of passwords, keys and CAs, and a hash-chained audit log of operations.
         - The ``holdfast`` command creates, deploys and operates a site without a checkout.
       minor_changes:
+        - Bundles - with the ``comments`` file setting, a change to comment lines alone restarts nothing.
         - Configuration import - Consul KV exports, RabbitMQ definitions, decK files, Elasticsearch templates, Prometheus rules and Grafana dashboards.
         - Controller - supports ansible-core 2.22, execution environments and AWX. Runs are faster and skip unchanged packages, certificates and
           files.

@@ -58,6 +58,8 @@ options:
         matches slashes. Later patterns override earlier ones, and an exact path overrides all patterns.
       - Accepts the keys of O(defaults). In addition, V(content) (a string) or V(base64) (bytes) defines a file that is
         in neither tree, V(template) renders a file under C(templates/) to this path, and V(when=false) omits the file.
+      - V(comments) is the prefix of the file's comment lines, such as C(#). A change to those lines alone is written
+        but has no effect on the unit. Do not set it if a multi-line value could contain such a line.
     type: dict
     default: {}
   directories:

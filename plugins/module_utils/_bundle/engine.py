@@ -105,11 +105,12 @@ class _Transaction:
         created_directories = self.store.current_state()["made"]
         refuse = self.request.get("on_drift") == "refuse"
         plan = bundle_plan.make_plan(manifest, current, created_directories, view, refuse_drift=refuse)
-        self._report(plan)
         self._index_contents(plan, manifest, view)
         missing = self._missing(plan, manifest)
         if missing:
             return {"changed": False, "missing": missing, **self._recovered}
+        self._ignore_comment_changes(plan)
+        self._report(plan)
         if self.diff:
             self.result["diff"] = self._diff(plan)
         if plan.steps and self.request["op"] == "apply":
@@ -199,10 +200,16 @@ class _Transaction:
                 raise Refused(f"generation {number} cannot be restored: some of its files are missing or corrupt.")
             return []
         if self.check:
-            written = [step.after for step in plan.steps if step.action == "write"]
-            if not manifest["validate"]:
-                written = [state for state in written if self.diff and bundle_diff.is_shown(state)]
-            required = {state["sha256"] for state in written}
+            required = {
+                step.after["sha256"]
+                for step in plan.steps
+                if step.action == "write"
+                and (
+                    manifest["validate"]
+                    or (self.diff and bundle_diff.is_shown(step.after))
+                    or bundle_plan.may_be_comment_change(step)
+                )
+            }
         return [sha256 for sha256 in sorted(required) if self._content(sha256) is None]
 
     def _content(self, sha256: str) -> wire.Content | None:
@@ -218,6 +225,16 @@ class _Transaction:
         if content is None:
             raise Refused(f"content {sha256} is no longer on the host; run again.")
         return content
+
+    def _ignore_comment_changes(self, plan: bundle_plan.Plan) -> None:
+        """Cancel the effect of each file in which only comment lines change."""
+        for step in filter(bundle_plan.may_be_comment_change, plan.steps):
+            before, after = (
+                bundle_plan.without_comments(self._require_content(state["sha256"]).read(), step.after["comments"])
+                for state in (step.before, step.after)
+            )
+            if before == after:
+                plan.triggers.pop(step.path, None)
 
     def _validate(
         self, steps: list[bundle_plan.Step], paths: Sequence[str], validators: Sequence[Sequence[str]]

@@ -13,7 +13,8 @@ This module never touches the host. A *state* is a plain mapping, so the journal
     {"type": "other"}                       a socket, device or pipe
 
 A *manifest* is the desired state: {"files": {path: spec}, "directories": {path: spec}, "validate": [argv],
-"keep": int}. A spec is a file or dir state plus "owner" and "group" as declared, "unit" and "effect".
+"keep": int}. A spec is a file or dir state plus "owner" and "group" as declared, "unit" and "effect", and
+optionally "comments", the prefix of a file's comment lines.
 uid or gid is None if the account does not exist yet, which only check mode allows.
 """
 
@@ -54,16 +55,21 @@ class Step:
 class Plan:
     """The steps of a run, in execution order.
 
-    changes: [{"path", "change"}] as shown in the result. effects: {unit: reload|restart} caused by these changes.
+    changes: [{"path", "change"}] as shown in the result. triggers: {path: {unit: effect}} for these changes.
     drift: [{"path", "change"}], the differences from the current generation. made: the directories that this bundle
     created and still owns.
     """
 
     steps: list[Step] = field(default_factory=list)
     changes: list[dict[str, str]] = field(default_factory=list)
-    effects: dict[str, str] = field(default_factory=dict)
+    triggers: dict[str, dict[str, str]] = field(default_factory=dict)
     drift: list[dict[str, str]] = field(default_factory=list)
     made: list[str] = field(default_factory=list)
+
+    @property
+    def effects(self) -> dict[str, str]:
+        """The {unit: reload|restart} effects of the changes."""
+        return merge_effects(*self.triggers.values())
 
 
 def stronger(one: str, other: str) -> str:
@@ -103,6 +109,29 @@ def difference(spec: State, there: State) -> str:
     names = {"mode": "mode", "uid": "owner", "gid": "group"}
     differences += [names[key] for key in names if key in spec and spec[key] != there[key]]
     return ",".join(differences)
+
+
+def may_be_comment_change(step: Step) -> bool:
+    """Return whether a step changes only the content of an existing file that declares a comment prefix."""
+    return (
+        "comments" in step.after and step.before["type"] == "file" and difference(step.after, step.before) == "content"
+    )
+
+
+def without_comments(content: bytes, prefix: str) -> list[bytes]:
+    r"""Return the lines that are not comments. A line that continues the previous one is never a comment.
+
+    >>> without_comments(b"# why\n  # more\nport 1  # kept\n", "#")
+    [b'port 1  # kept', b'']
+    """
+    kept: list[bytes] = []
+    continued = False
+    for line in content.split(b"\n"):
+        continues = line.rstrip().endswith(b"\\")
+        if continued or continues or not line.lstrip().startswith(prefix.encode()):
+            kept.append(line)
+        continued = continues
+    return kept
 
 
 def drift_of(recorded: State, there: State) -> str:
@@ -162,7 +191,7 @@ def make_plan(
     for change in plan.changes:
         spec = specs[change["path"]]
         if spec["unit"]:
-            plan.effects = merge_effects(plan.effects, {spec["unit"]: spec["effect"]})
+            plan.triggers[change["path"]] = {spec["unit"]: spec["effect"]}
     return plan
 
 

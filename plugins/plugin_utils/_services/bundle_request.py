@@ -21,8 +21,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-FILE_KEYS = ("owner", "group", "mode", "unit", "effect", "content", "base64", "template", "when")
+FILE_KEYS = ("owner", "group", "mode", "unit", "effect", "comments", "content", "base64", "template", "when")
 COMMON_KEYS = ("owner", "group", "mode", "unit", "effect")
+COMMENT_PREFIXES = ("#", ";", "//", "--", "%")
 EFFECTS = ("none", "reload", "restart")
 DEFAULTS = {"owner": "root", "group": "root", "mode": "0644", "unit": None}
 DIRECTORY_DEFAULTS = {"owner": "root", "group": "root", "mode": "0755", "unit": None, "effect": "none"}
@@ -99,7 +100,7 @@ def assemble(
         if not _boolean(f"files[{path}].when", settings.pop("when", True)):
             continue
         source = _source(path, settings, found.get(path), root)
-        entries[path] = Entry(source, attributes(path, settings))
+        entries[path] = Entry(source, attributes(path, settings) | _comments(path, settings.get("comments")))
     return entries
 
 
@@ -156,6 +157,14 @@ def attributes(path: str, settings: Mapping[str, Any]) -> dict[str, Any]:
         raise BundleError(f"{path}: effect is {effect} but unit is not set; specify the unit to {effect}.")
     owner, group = (str(settings[key]) for key in ("owner", "group"))
     return {"owner": owner, "group": group, "mode": int(mode, 8), "unit": unit, "effect": effect}
+
+
+def _comments(path: str, prefix: object) -> dict[str, str]:
+    if prefix is None:
+        return {}
+    if prefix not in COMMENT_PREFIXES:
+        raise BundleError(f"{path}: comments is {prefix!r}; it must be one of {' '.join(COMMENT_PREFIXES)}, in quotes.")
+    return {"comments": str(prefix)}
 
 
 def _split_patterns(

@@ -204,9 +204,14 @@ class Bundle:
 
 
 def file_spec(
-    mode: int = 0o644, owner: str = "root", group: str = "root", unit: str | None = None, effect: str = "none"
+    mode: int = 0o644,
+    owner: str = "root",
+    group: str = "root",
+    unit: str | None = None,
+    effect: str = "none",
+    **optional: str,
 ) -> dict[str, Any]:
-    return {"owner": owner, "group": group, "mode": mode, "unit": unit, "effect": effect}
+    return {"owner": owner, "group": group, "mode": mode, "unit": unit, "effect": effect, **optional}
 
 
 @pytest.fixture

@@ -285,6 +285,28 @@ def test_effects_stay_pending_until_they_are_applied(bundle: Bundle) -> None:
     assert (third["changed"], third["effects"]) == (False, second["effects"])
 
 
+@pytest.mark.parametrize(
+    ("change", "effects"),
+    [
+        ({"content": "# new\n# longer\nport 1\n"}, {}),
+        ({"content": "# new\nport 2\n"}, {"one.service": "restart"}),
+        ({"content": "# old\n# port 1\n"}, {"one.service": "restart"}),
+        ({"content": "# new\nport 1\n", "mode": 0o640}, {"one.service": "restart"}),
+    ],
+)
+def test_a_change_to_comments_alone_restarts_nothing(bundle: Bundle, host: Host, change: dict, effects: dict) -> None:
+    bundle.apply({A: {"content": "# old\nport 1\n", "mode": 0o600}})
+    result = bundle.apply({A: {"mode": 0o600, "unit": "one.service", "effect": "restart", "comments": "#", **change}})
+    assert (result["changed"], result["effects"]) == (True, effects)
+    assert host.run(f"cat {A}").strip() == change["content"].strip()
+
+
+def test_a_comment_change_keeps_a_pending_restart(bundle: Bundle) -> None:
+    settings = {"unit": "one.service", "effect": "restart", "comments": "#"}
+    bundle.apply({A: {"content": "# old\nport 1\n", **settings}})
+    assert bundle.apply({A: {"content": "# new\nport 1\n", **settings}})["effects"] == {"one.service": "restart"}
+
+
 def test_concurrent_run_is_refused_and_names_the_lock_holder(bundle: Bundle, host: Host) -> None:
     bundle.apply({A: "a"})
     lock = "/var/lib/holdfast/bundles/lock"

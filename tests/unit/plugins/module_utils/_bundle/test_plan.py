@@ -196,3 +196,19 @@ def test_drift_is_reported_and_refused_on_conflict(
         assert caught.value.facts == {"drift": expected}
     else:
         make(files, host, previous=previous, refuse=True)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "prefix", "same"),
+    [
+        (b"# old\na 1\n", b"  # new\n# more\na 1\n", "#", True),
+        (b"; old\na 1\n", b"a 1\n", ";", True),
+        (b"# old\na 1\n", b"# new\na 1\n", ";", False),
+        (b"a 1\n", b"# a 1\n", "#", False),
+        (b"a x#1\n", b"a x#2\n", "#", False),
+        (b"a \\\n#1\n", b"a \\\n#2\n", "#", False),  # the value continues on the next line
+        (b"# old\na 1\n", b"# old \\\na 1\n", "#", False),  # some parsers continue a comment
+    ],
+)
+def test_only_whole_comment_lines_are_ignored(before: bytes, after: bytes, prefix: str, same: bool) -> None:
+    assert (plan.without_comments(before, prefix) == plan.without_comments(after, prefix)) is same
