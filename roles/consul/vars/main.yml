@@ -115,17 +115,17 @@ __consul_own_policies:
       node_prefix "" { policy = "read" }
       service_prefix "" { policy = "write" }
   holdfast-reader:
-    description: Who shows no token, and who asks for names
+    description: Anonymous requests and DNS queries
     rules: |
       node_prefix "" { policy = "read" }
       service_prefix "" { policy = "read" }
   holdfast-metrics:
-    description: Prometheus asks for figures
+    description: Prometheus scrapes metrics
     rules: |
       agent_prefix "" { policy = "read" }
   # A snapshot contains all tokens, so Consul requires the same permission as for reading them.
   holdfast-snapshot:
-    description: Copies of everything
+    description: Snapshot backups
     rules: |
       acl = "write"
 __consul_own_tokens:

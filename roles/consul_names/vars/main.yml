@@ -6,6 +6,7 @@ __consul_names_files:
   /etc/holdfast/consul_names/dnsmasq.conf: {}
   /etc/systemd/resolved.conf.d/holdfast-consul.conf: {unit: systemd-resolved.service, when: "{{ __consul_names_host.resolved }}"}
   # These take effect at the next start, because `.consul` names do not resolve while the forwarder restarts.
+  /etc/holdfast/consul_names/dnsmasq.conf: {comments: "#"}
   /etc/systemd/system/holdfast-consul-names.service: {effect: none}
   /etc/systemd/system/holdfast-consul-resolver.path: {effect: none}
   /etc/systemd/system/holdfast-consul-resolver.service: {effect: none}

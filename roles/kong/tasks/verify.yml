@@ -5,7 +5,8 @@
     urls:
       - url: "{{ __kong_ready }}"
         ca: "{{ __kong_pki }}/ca.crt"
-        failure_message: "Kong has no configuration loaded{{ ', or its database is unreachable' if __kong_has_database else '' }}"
+        failure_message: >-
+          {{ 'Kong has no configuration loaded, or its database is unreachable' if __kong_has_database else 'Kong has no configuration loaded' }}
 
 - name: Verify the configuration and the upstreams
   holdfast.platform.kong_config:

@@ -41,13 +41,13 @@ __kubernetes_node_delegate: "{{ kubernetes_node_control_planes | map(attribute='
 
 # Files with non-default bundle settings.
 __kubernetes_node_files:
-  /etc/containerd/config.toml: {unit: containerd.service, effect: restart}
+  /etc/containerd/config.toml: {unit: containerd.service, effect: restart, comments: "#"}
   /etc/containerd/pods.conflist: {unit: containerd.service, effect: restart, when: "{{ kubernetes_node_pod_mtu | int > 0 }}"}
-  /etc/haproxy/kubernetes.cfg: {unit: kubernetes-balancer.service, effect: reload}
+  /etc/haproxy/kubernetes.cfg: {unit: kubernetes-balancer.service, effect: reload, comments: "#"}
   /etc/kubernetes/kubelet.conf.d/*: {mode: "0600", unit: kubelet.service, effect: restart}          # CIS 4.1.9, and 4.1.1 below
   /etc/modules-load.d/70-kubernetes.conf: {unit: systemd-modules-load.service, effect: restart, when: "{{ kubernetes_node_modules | length > 0 }}"}
   /etc/sysctl.d/70-kubernetes.conf: {unit: systemd-sysctl.service, effect: restart}
-  /etc/systemd/system/containerd.service: {unit: containerd.service, effect: restart}
+  /etc/systemd/system/containerd.service: {unit: containerd.service, effect: restart, comments: "#"}
   /etc/systemd/system/containerd.service.d/*: {unit: null, effect: none}            # takes effect at the next restart
   /etc/systemd/system/haproxy.service.d/*: {unit: null, effect: none}
   /etc/systemd/system/kubelet.service: {mode: "0600", unit: kubelet.service, effect: restart}

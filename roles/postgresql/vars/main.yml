@@ -195,7 +195,7 @@ __postgresql_backup_unit: {owner: root, group: root, mode: "0644", unit: holdfas
 __postgresql_files:
   /etc/patroni/config.yml: {owner: postgres, group: postgres, mode: "0600", unit: patroni.service, effect: reload}
   /etc/pgbouncer/*: {owner: postgres, group: postgres, mode: "0600", unit: pgbouncer.service, effect: reload}
-  /etc/haproxy/haproxy.cfg: {unit: haproxy.service, effect: reload}
+  /etc/haproxy/haproxy.cfg: {unit: haproxy.service, effect: reload, comments: "#"}
   # These take effect at the next start and do not justify a restart: restarting Patroni also restarts PostgreSQL.
   /etc/systemd/system/*.service.d/*: {unit: null, effect: none}
   /usr/local/lib/holdfast/*: {mode: "0755", unit: null, effect: none}

@@ -23,6 +23,7 @@ __rabbitmq_files: "{{ __rabbitmq_own_files | combine(__rabbitmq_backup_declared 
 __rabbitmq_own_files:
   /etc/rabbitmq/*: {mode: "0644"}
   /etc/rabbitmq/rabbitmq.conf: {mode: "0640", group: rabbitmq}
+  /etc/rabbitmq/rabbitmq-env.conf: {comments: "#"}
   /etc/rabbitmq/client-ca.crt:
     effect: reload
     when: "{{ __rabbitmq_client_cas | length > 0 }}"

@@ -33,11 +33,11 @@ __redis_as_redis: /usr/bin/setpriv --reuid redis --regid redis --clear-groups
 
 __redis_files: "{{ __redis_own_files | combine(__redis_backup_declared | holdfast.platform.backup_files) }}"
 __redis_own_files:
-  /etc/redis/holdfast.conf: {mode: "0640", group: redis, unit: "{{ __redis_unit }}", effect: restart}
+  /etc/redis/holdfast.conf: {mode: "0640", group: redis, unit: "{{ __redis_unit }}", effect: restart, comments: "#"}
   # The redis_state module applies these settings to a running server. The file contains a password.
   /etc/redis/holdfast-running.conf: {mode: "0600", owner: redis, group: redis, unit: "{{ __redis_unit }}", effect: none}
   /etc/redis/holdfast-sentinel.conf:
-    {mode: "0640", group: redis, unit: "{{ __redis_sentinel_unit }}", effect: restart, when: "{{ not __redis_shards }}"}
+    {mode: "0640", group: redis, unit: "{{ __redis_sentinel_unit }}", effect: restart, comments: "#", when: "{{ not __redis_shards }}"}
   # These take effect at the next start, and do not justify a restart.
   /etc/systemd/system/redis-server.service.d/*: {unit: null, effect: none}
   /etc/systemd/system/redis-sentinel.service.d/*: {unit: null, effect: none, when: "{{ not __redis_shards }}"}
