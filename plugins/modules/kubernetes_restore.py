@@ -76,6 +76,15 @@ EXAMPLES = r"""
 - name: Stop the API servers
   holdfast.platform.kubernetes_restore:
     state: closed
+    backup: "{{ selected.chosen }}"
+    name: control-a1
+    members: {control-a1: "https://192.0.2.11:2380"}
+    token: holdfast-20261227T050000
+    server: https://127.0.0.1:6443
+    endpoints: ["https://127.0.0.1:2379"]
+    ca: /etc/kubernetes/pki/etcd/ca.crt
+    certificate: /etc/kubernetes/pki/apiserver-etcd-client.crt
+    key: /etc/kubernetes/pki/apiserver-etcd-client.key
 """
 
 RETURN = r"""

@@ -6,11 +6,11 @@
     - name: Log in to the database
       ansible.builtin.import_tasks: verify.yml
   rescue:
-    - name: Report the missing database or role
+    - name: Report the failed login
       ansible.builtin.fail:
         msg: >-
-          The PostgreSQL database `kong` or its role is missing: declare both and deploy postgresql.
-          Kong cannot log in: {{ ansible_failed_result.msg }}
+          Kong cannot log in: {{ ansible_failed_result.msg }}.
+          Check that PostgreSQL is up. If the database `kong` or its role is missing, declare both and deploy postgresql.
 
 - name: Install the packages
   holdfast.platform.packages:

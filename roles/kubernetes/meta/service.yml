@@ -30,7 +30,7 @@ probe: {port: api, path: /readyz}
 backup: {method: restic, every: 1h}
 logs: {audit: [/var/log/kubernetes/audit/*.log]}
 binaries: [etcd]
-data: [/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key, /var/lib/etcd/member]
+data: [/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key, /var/lib/kubernetes/etcd/member, /var/lib/etcd/member]
 types:
   kubernetes_node_monitor_seconds: {type: duration, unit: s}
   kubernetes_etcd_heartbeat_interval: {type: duration, unit: ms}

@@ -37,8 +37,10 @@
   ansible.builtin.assert:
     that: __redis_removal.changed or redis_remove_member in __redis_names
     fail_msg: >-
-      redis_remove_member is {{ redis_remove_member }}, which is unknown to both the inventory and the Sentinels; nothing was changed. Known members:
-      {{ __redis_names | sort | join(', ') }}
+      redis_remove_member is {{ redis_remove_member }}, which is
+      {{ 'not in the inventory' if __redis_shards else 'unknown to both the inventory and the Sentinels' }}; nothing was changed.
+      Known members: {{ __redis_names | sort | join(', ') }}{{ '. Redis Cluster identifies nodes by address, so keep a host in the inventory
+      until it is removed' if __redis_shards else '' }}
     quiet: true
   run_once: true
   vars: &left
