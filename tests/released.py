@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -106,7 +107,11 @@ def deploy(lab: RunningLab) -> None:
 def upgrade(lab: RunningLab) -> None:
     """Run this checkout twice with the release's inventory. The second run must change nothing."""
     argv = ["ansible-playbook", "-i", str(released_inventory(lab)), "playbooks/site.yml"]
-    print(assert_succeeded(lab.command(*argv, "--diff")))
+    first = lab.command(*argv, "--diff")
+    # Molecule shows only the end of the output, and the run continues with the other hosts after a failure.
+    if first.returncode and (failures := re.findall(r"^  (?:failed|unreachable) .*(?:\n {6}.*)*", first.stdout, re.M)):
+        sys.exit("\n".join(failures))
+    print(assert_succeeded(first))
     assert_unchanged(lab.command(*argv))
 
 
