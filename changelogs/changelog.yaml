@@ -159,6 +159,7 @@ releases:
         - Controller - supports ansible-core 2.22, execution environments and AWX. Runs are faster and skip unchanged packages, certificates and
           files.
         - Edge - nginx regex locations, redirects and trusted proxies, and multiple virtual IPs per host.
+        - Guard - a changed backup or maintenance schedule is applied even while the cluster is degraded.
         - Inventory - variables are validated before any change. Sizes and durations accept units. Zones can share a network.
         - Kubernetes - OIDC, user kubeconfigs, NetworkPolicy enforcement, custom CNI plugins and crun.
         - Monitoring - alerts for missing leaders, lost quorum, virtual IPs, stalled log delivery and host resources.

@@ -22,7 +22,7 @@ description:
   - A cluster member is stopped or restarted under O(guard). The module acquires the cluster lock, so only one member
     stops at a time, regardless of the host, the controller and C(forks). It checks that the cluster tolerates losing
     the member, and does nothing otherwise. It performs a switchover if the member is the leader, and waits until the
-    member is back in sync. A member that is already down can always be restarted.
+    member is back in sync. A member that is already down can always be restarted, and so can a timer.
 extends_documentation_fragment:
   - holdfast.platform.guard
 attributes:
@@ -187,14 +187,9 @@ def apply_steps(params: Mapping[str, Any], steps: Sequence[member.Step]) -> None
         wait(params)
 
 
-def stopped_units(steps: Sequence[member.Step]) -> set[str]:
-    """Return the units that the steps stop."""
-    return {step.unit for step in steps if step.verb in ("restart", "stop")}
-
-
 def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step]) -> str:
     """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
-    stops = stopped_units(steps)
+    stops = member.interrupted_units(steps)
     if params["guard"]:
         refusals.count(params["service"], 0)
     if not params["guard"]:
@@ -264,7 +259,7 @@ def main() -> None:
         else:
             steps = member.plan_stop(units)
         if module.check_mode:
-            reasons = guard_options.warn_if_refused(module, params["guard"]) if stopped_units(steps) else []
+            reasons = guard_options.warn_if_refused(module, params["guard"]) if member.interrupted_units(steps) else []
         else:
             successor = apply_guarded(params, steps)
             steps = [*enabled, *steps]

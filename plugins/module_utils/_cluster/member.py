@@ -111,6 +111,15 @@ def plan_stop(units: Sequence[Unit]) -> list[Step]:
     return steps
 
 
+def interrupted_units(steps: Sequence[Step]) -> set[str]:
+    """Return the units whose service the steps interrupt. Restarting a timer only reschedules it."""
+    return {
+        step.unit
+        for step in steps
+        if step.verb == "stop" or (step.verb == "restart" and not step.unit.endswith(".timer"))
+    }
+
+
 def parse_units(names: Sequence[str], shown: str) -> list[Unit]:
     """Parse the output of `systemctl show -p ...`: one block of key=value lines per name, in the same order."""
     blocks = [dict(line.partition("=")[::2] for line in block.splitlines()) for block in shown.strip().split("\n\n")]

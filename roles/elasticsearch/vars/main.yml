@@ -41,7 +41,7 @@ __elasticsearch_own_files:
   /etc/holdfast/elasticsearch/exporter.env: {mode: "0600", unit: "{{ __elasticsearch_exporter }}", effect: restart, when: "{{ __elasticsearch_exported }}"}
   /etc/holdfast/elasticsearch/exporter.yml: {effect: none, when: "{{ __elasticsearch_exported }}"}
   /etc/systemd/system/prometheus-elasticsearch-exporter.service.d/*:
-    {unit: "{{ __elasticsearch_exporter }}", effect: restart, when: "{{ __elasticsearch_exported }}"}
+    {unit: "{{ __elasticsearch_exporter }}", effect: restart, comments: "#", when: "{{ __elasticsearch_exported }}"}
   # Takes effect at the next start, and does not justify a restart.
   /etc/systemd/system/elasticsearch.service.d/*: {effect: none}
   /etc/holdfast/elasticsearch/keystore.json:

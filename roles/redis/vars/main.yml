@@ -43,7 +43,8 @@ __redis_own_files:
   /etc/systemd/system/redis-sentinel.service.d/*: {unit: null, effect: none, when: "{{ not __redis_shards }}"}
   /etc/holdfast/redis/cli.env: {mode: "0600", effect: none}
   /etc/holdfast/redis/exporter.env: {mode: "0600", unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exporter_enabled }}"}
-  /etc/systemd/system/prometheus-redis-exporter.service.d/*: {unit: "{{ __redis_exporter }}", effect: restart, when: "{{ __redis_exporter_enabled }}"}
+  /etc/systemd/system/prometheus-redis-exporter.service.d/*:
+    {unit: "{{ __redis_exporter }}", effect: restart, comments: "#", when: "{{ __redis_exporter_enabled }}"}
   /usr/local/lib/holdfast/redis/*: {mode: "0755", effect: none}
   # The scripts are the collection's own source files, so the tested code is the deployed code.
   /usr/local/lib/holdfast/redis/snapshot:

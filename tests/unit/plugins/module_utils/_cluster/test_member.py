@@ -240,3 +240,18 @@ def test_probe_reports_connection_refused_and_timeout() -> None:
 )
 def test_probe_reports_bad_url_missing_tls_file_or_closed_port(ready: Ready, reason: str) -> None:
     assert reason in probe(ready)
+
+
+@pytest.mark.parametrize(
+    ("verb", "unit", "guarded"),
+    [
+        ("restart", "etcd.service", True),
+        ("stop", "etcd.service", True),
+        ("reload", "etcd.service", False),
+        ("start", "etcd.service", False),
+        ("restart", "holdfast-backup-etcd.timer", False),
+        ("stop", "holdfast-backup-etcd.timer", True),
+    ],
+)
+def test_only_steps_that_interrupt_a_service_need_the_guard(verb: str, unit: str, guarded: bool) -> None:
+    assert member.interrupted_units([member.Step(verb, unit)]) == ({unit} if guarded else set())
