@@ -22,6 +22,7 @@ scenarios:
   postgresql: {minutes: 20}
   prometheus: {minutes: 18}
   rabbitmq: {minutes: 15}
+  redis: {minutes: 10}
   rotation: {minutes: 19}
   shared_hosts: {minutes: 14, mirror: *kubernetes}
   site: {mirror: *full}
