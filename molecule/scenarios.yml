@@ -7,6 +7,7 @@ scenarios:
   ca_rotation: {minutes: 31, mirror: &full [consul, collector]}
   consul: {minutes: 14, mirror: [consul]}
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
+  etcd: {minutes: 7}
   full: {minutes: 16, mirror: *full}
   kong: {minutes: 14, vendor: kong}
   kong_database: {minutes: 22, vendor: kong}
