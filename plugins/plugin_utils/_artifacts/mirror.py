@@ -113,7 +113,7 @@ class Mirror:
             for download in release.downloads(artifact, self.architecture):
                 yield download.url, f"sha256:{download.sha256}" if download.sha256 else download.checksum
         for image in artifact.images:
-            yield image.reference, "the registry's digest"
+            yield image.reference, image.digest or "not pinned"
 
     def _build_rows(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
         if artifact.build is None:

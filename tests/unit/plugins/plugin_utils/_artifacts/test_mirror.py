@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import json
 import struct
 import threading
@@ -154,6 +155,13 @@ def test_listing_shows_the_source_of_every_artifact(tmp_path: Path, go: FakeGo) 
     assert "this collection and the dependencies in ./programs/pause/go.mod" in [row["url"] for row in rows]
     released = artifacts_mirror.Mirror(tmp_path, "amd64", "release").list_downloads([lock.artifacts["containerd"]])
     assert [row["sum"] for row in released] == [f"{row['url']}.sha256sum" for row in released]
+
+
+@pytest.mark.parametrize(("digest", "listed"), [(f"sha256:{'a' * 64}", f"sha256:{'a' * 64}"), ("", "not pinned")])
+def test_listing_shows_whether_an_image_is_pinned(tmp_path: Path, digest: str, listed: str) -> None:
+    pause = dataclasses.replace(PAUSE, images=(dataclasses.replace(PAUSE.images[0], digest=digest),))
+    rows = artifacts_mirror.Mirror(tmp_path, "amd64", "release").list_downloads([pause])
+    assert [(row["url"], row["sum"]) for row in rows] == [(pause.images[0].reference, listed)]
 
 
 def test_artifact_checksum_matches_sha256sum_of_its_binaries(tmp_path: Path) -> None:
