@@ -172,7 +172,7 @@ def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]
     service = _catalogue().services.get(owner)
     declared = {secret.name: _policy(secret) for secret in service.secrets} if service else {}
     for key, data in (extra or {}).get(owner, {}).items():
-        declared.setdefault(key, Policy.of(data or {}, f"extra.{owner}.{key}"))
+        declared.setdefault(key, Policy.of(data or {}, f"site_secrets.{owner}.{key}"))
     return declared.get(name)
 
 
@@ -198,10 +198,10 @@ def declared_policies(
         declared.setdefault(secret.owner, {})[secret.name] = _policy(secret)
     for owner, policies in extra.items():
         check_name("an owner of secrets", owner)
-        for name, data in _mapping(policies, f"extra.{owner}").items():
-            where = f"extra.{owner}.{check_name('a secret', name)}"
+        for name, data in _mapping(policies, f"site_secrets.{owner}").items():
+            where = f"site_secrets.{owner}.{check_name('a secret', name)}"
             if name in declared.get(owner, {}):
-                raise SecretsError(f"{where}: roles/{owner}/meta/service.yml already declares it; remove it from extra")
+                raise SecretsError(f"{where}: roles/{owner}/meta/service.yml already declares it; remove this entry")
             declared.setdefault(owner, {})[name] = Policy.of(_mapping(data or {}, where), where)
     return declared
 
@@ -249,6 +249,6 @@ def _creation_hint(owner: str, name: str, policy: Policy | None) -> str:
     if policy is not None:
         return f"{step} creates it"
     return (
-        f"it is not declared: add secrets.{name} to roles/{owner}/meta/service.yml, or {owner}.{name} to that task's "
-        f"option extra; then {step} creates it"
+        f"it is not declared: add {owner}.{name} to site_secrets, or secrets.{name} to roles/{owner}/meta/service.yml; "
+        f"then {step} creates it"
     )

@@ -477,13 +477,16 @@ def test_full_host_disk_leaves_certificate_files_unchanged(issued: None) -> None
 @pytest.mark.parametrize(
     ("variables", "message"),
     [
-        ({"test_secret": "etcd/rot"}, "it is not declared: add secrets.rot to roles/etcd/meta/service.yml"),
+        ({"test_secret": "etcd/rot"}, "it is not declared: add etcd.rot to site_secrets"),
         ({"test_secret": "etcd"}, "'etcd' is not a secret path; use <owner>/<name>"),
         ({"test_certificates": {"ca": {}}}, "certificates.ca: use lowercase letters"),
         ({"test_effects": {"a.service": "stop"}}, "effects.a.service: is 'stop', but must be reload or restart"),
         ({"test_lifetime": "soon"}, "lifetime: 'soon' is not a duration"),
-        ({"test_extra": {"etcd": {"root": {}}}}, "extra.etcd.root: roles/etcd/meta/service.yml already declares it"),
-        ({"test_extra": {"etcd": {"x": {"size": 1}}}}, "extra.etcd.x: unknown key 'size'"),
+        (
+            {"test_extra": {"etcd": {"root": {}}}},
+            "site_secrets.etcd.root: roles/etcd/meta/service.yml already declares it",
+        ),
+        ({"test_extra": {"etcd": {"x": {"size": 1}}}}, "site_secrets.etcd.x: unknown key 'size'"),
     ],
 )
 def test_invalid_task_input_fails_with_a_specific_error(variables: dict[str, Any], message: str) -> None:

@@ -137,8 +137,8 @@ def test_ssh_key_policy_is_serialized_without_irrelevant_fields() -> None:
 )
 def test_invalid_policy_is_rejected_with_its_location(data: dict[str, Any], message: str) -> None:
     with pytest.raises(SecretsError) as error:
-        Policy.of(data, "extra.shop.key")
-    assert str(error.value).startswith("extra.shop.key: ")
+        Policy.of(data, "site_secrets.shop.key")
+    assert str(error.value).startswith("site_secrets.shop.key: ")
     assert message in str(error.value)
 
 

@@ -78,8 +78,16 @@ def test_check_mode_returns_a_stable_placeholder_for_a_missing_secret(path: str)
     [
         ("etcd/root", {}, "etcd/root: is not in memory of etcd; the task holdfast.platform.secrets, the first in"),
         ("pki/root_key", {}, "creates the site's CA"),
-        ("etcd/rot", {}, "it is not declared: add secrets.rot to roles/etcd/meta/service.yml, or etcd.rot to"),
-        ("shop/key", {}, "it is not declared: add secrets.key to roles/shop/meta/service.yml, or shop.key to"),
+        (
+            "etcd/rot",
+            {},
+            "it is not declared: add etcd.rot to site_secrets, or secrets.rot to roles/etcd/meta/service.yml",
+        ),
+        (
+            "shop/key",
+            {},
+            "it is not declared: add shop.key to site_secrets, or secrets.key to roles/shop/meta/service.yml",
+        ),
         ("etcd", {}, "'etcd' is not a secret path; use <owner>/<name>"),
         ("etcd/root", {"version": "next"}, "is not in memory"),
     ],
@@ -105,12 +113,12 @@ def test_declared_policies_combine_deployed_services_and_extra() -> None:
 @pytest.mark.parametrize(
     ("extra", "message"),
     [
-        ({"etcd": {"root": {}}}, "extra.etcd.root: roles/etcd/meta/service.yml already declares it"),
+        ({"etcd": {"root": {}}}, "site_secrets.etcd.root: roles/etcd/meta/service.yml already declares it"),
         ({"etcd": {"Root": {}}}, "'Root' is not a valid name for a secret"),
         ({"../x": {"a": {}}}, "'../x' is not a valid name for an owner of secrets"),
-        ({"shop": {"a": {"length": 1}}}, "extra.shop.a: length is 1"),
-        ({"shop": ["a"]}, "extra.shop: must be a mapping"),
-        ({"shop": {"a": "b"}}, "extra.shop.a: must be a mapping"),
+        ({"shop": {"a": {"length": 1}}}, "site_secrets.shop.a: length is 1"),
+        ({"shop": ["a"]}, "site_secrets.shop: must be a mapping"),
+        ({"shop": {"a": "b"}}, "site_secrets.shop.a: must be a mapping"),
     ],
 )
 def test_invalid_extra_secrets_are_rejected(extra: Any, message: str) -> None:
