@@ -4,6 +4,7 @@
 # vendor:  a package that only its vendor publishes. The scenario is skipped unless it is in the mirror.
 scenarios:
   alerts: {minutes: 15}
+  base: {minutes: 7}
   ca_rotation: {minutes: 31, mirror: &full [consul, collector]}
   consul: {minutes: 14, mirror: [consul]}
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
@@ -29,7 +30,7 @@ scenarios:
   site: {mirror: *full}
   site_faults: {mirror: *full}
   smoke: {minutes: 14}
-  takeover_full: {mirror: *full}
+  takeover_full: {minutes: 25, mirror: *full}
 
 # Aliases accepted by SCENARIO=.
 aliases:
