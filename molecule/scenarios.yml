@@ -14,7 +14,7 @@ scenarios:
   kong_database: {minutes: 22, vendor: kong}
   kong_hybrid: {minutes: 13, vendor: kong}
   kubernetes:
-    minutes: 23
+    minutes: 20
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_operations: {minutes: 14, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
