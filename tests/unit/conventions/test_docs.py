@@ -17,7 +17,9 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
 
 ROOT = Path(__file__).parents[3]
-PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("roles/*/README.md")])
+# docs/reference exists only after `make docs`, and must not change which tests run.
+GENERATED = set(ROOT.glob("docs/reference/**/*.md"))
+PAGES = sorted({*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("roles/*/README.md")} - GENERATED)
 # Variables that belong to the site or its secrets, not to a role.
 SITE_VARIABLES = re.compile(r"site_|secrets_|ansible_|evidence_")
 
