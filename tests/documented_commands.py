@@ -20,7 +20,9 @@ from holdfast_cli.main import holdfast
 from holdfast_cli.parsing import Group
 
 ROOT = Path(__file__).parents[1]
-DOCS = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "roles").glob("*/README.md")]
+# docs/reference exists only after `make docs`, and must not change which tests run.
+MANUAL = [path for path in ROOT.glob("docs/**/*.md") if not path.is_relative_to(ROOT / "docs/reference")]
+DOCS = [ROOT / "README.md", *MANUAL, *ROOT.glob("roles/*/README.md")]
 RUNBOOKS = [
     path for path in DOCS if path.parent.name == "operations" and path.stem not in ("commands", "lab", "chaos", "ci")
 ]

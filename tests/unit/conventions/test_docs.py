@@ -15,11 +15,10 @@ import pytest
 import yaml
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
+from tests.documented_commands import DOCS
 
 ROOT = Path(__file__).parents[3]
-# docs/reference exists only after `make docs`, and must not change which tests run.
-GENERATED = set(ROOT.glob("docs/reference/**/*.md"))
-PAGES = sorted({*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("roles/*/README.md")} - GENERATED)
+PAGES = sorted({*ROOT.glob("*.md"), *DOCS})
 # Variables that belong to the site or its secrets, not to a role.
 SITE_VARIABLES = re.compile(r"site_|secrets_|ansible_|evidence_")
 
