@@ -17,15 +17,19 @@ def test_secrets_of_compromised_host_are_rejected(rotation: Rotation, lab: Runni
     stolen = lab.run(LOST, f"cat {PKI}.crt {PKI}.key")
 
     def is_certificate_accepted(host: str) -> bool:
-        """Connect with the stolen certificate. If etcd trusts it, etcd responds, even if only to deny access."""
+        """Request etcd's version with the stolen certificate.
+
+        TLS 1.2 rejects a certificate during the handshake. With TLS 1.3 the client is already writing by then, and
+        may report a broken pipe instead of the server's alert.
+        """
         output = lab.run(
             host,
-            "umask 077; f=$(mktemp); cat >$f; "
-            f"etcdctl --endpoints=https://{lab.address(MEMBER)}:2379 --cacert=/etc/holdfast/ca.crt --cert=$f --key=$f "
-            "get /x 2>&1; rm $f",
+            "umask 077; f=$(mktemp); cat >$f; printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | "
+            f"openssl s_client -quiet -tls1_2 -connect {lab.address(MEMBER)}:2379 -CAfile /etc/holdfast/ca.crt "
+            "-cert $f -cert_chain $f -key $f 2>&1; rm $f",
             stolen,
         )
-        return rotation.is_success(output, "etcdserver: ", "tls: ")
+        return rotation.is_success(output, '"etcdserver":', "alert unknown ca", "alert bad certificate")
 
     assert is_certificate_accepted(MEMBER)
     with rotation.clients("rotation-lost"):
