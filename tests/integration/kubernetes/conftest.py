@@ -238,6 +238,13 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
         cluster.stop()
 
 
+@pytest.fixture(autouse=True)
+def no_nodes(request: pytest.FixtureRequest) -> None:
+    """Remove the nodes that earlier tests left in the shared cluster: an unready node delays every Deployment."""
+    if "cluster" in request.fixturenames:
+        request.getfixturevalue("cluster").kubectl("delete", "nodes", "--all")
+
+
 @pytest.fixture
 def client(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> kube.Client:
     """A client for the cluster. Puts kubectl, which reads the kubeconfig, on PATH."""
