@@ -3,33 +3,34 @@
 # mirror:  artifacts to build first if they are missing from this machine's mirror.
 # vendor:  a package that only its vendor publishes. The scenario is skipped unless it is in the mirror.
 scenarios:
-  alerts: {minutes: 15}
+  alerts: {minutes: 13}
   base: {minutes: 7}
-  ca_rotation: {minutes: 31, mirror: &full [consul, collector]}
-  consul: {minutes: 14, mirror: [consul]}
+  ca_rotation: {minutes: 18, mirror: &full [consul, collector]}
+  consul: {minutes: 11, mirror: [consul]}
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 7}
   full: {minutes: 16, mirror: *full}
-  kong: {minutes: 14, vendor: kong}
-  kong_database: {minutes: 22, vendor: kong}
-  kong_hybrid: {minutes: 13, vendor: kong}
+  kong: {minutes: 9, vendor: kong}
+  kong_database: {minutes: 17, vendor: kong}
+  kong_hybrid: {minutes: 9, vendor: kong}
   kubernetes:
     minutes: 20
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
-  kubernetes_operations: {minutes: 14, mirror: *kubernetes}
+  kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
-  loki: {minutes: 13, mirror: [collector], vendor: loki}
-  nginx: {minutes: 7}
-  operations: {minutes: 32, mirror: *full}
+  loki: {minutes: 11, mirror: [collector], vendor: loki}
+  nginx: {minutes: 5}
+  operations: {minutes: 28, mirror: *full}
   postgresql: {minutes: 20}
-  prometheus: {minutes: 18}
-  rabbitmq: {minutes: 15}
+  prometheus: {minutes: 13}
+  rabbitmq: {minutes: 12}
   redis: {minutes: 10}
-  rotation: {minutes: 19}
-  shared_hosts: {minutes: 14, mirror: *kubernetes}
+  rotation: {minutes: 17}
+  shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {mirror: *full}
   site_faults: {mirror: *full}
   smoke: {minutes: 14}
+  takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
 
 # Aliases accepted by SCENARIO=.
