@@ -59,7 +59,8 @@ def test_gossip_is_encrypted_and_all_members_have_the_keys(consul: Consul) -> No
 
 
 def test_anonymous_requests_to_an_agent_are_read_only(consul: Consul) -> None:
-    assert "shop" in consul.lab.run("app-c1", "consul catalog services").split()
-    resolver = json.dumps({"Kind": "service-resolver", "Name": "postgresql", "Redirect": {"Service": "shop"}})
-    for command in ("services register -name postgresql", "services deregister -id shop", "config write -"):
+    local = "shop" if consul.lab.site == "consul" else "nginx"  # the service that this agent registers
+    assert local in consul.lab.run("app-c1", "consul catalog services -node app-c1").split()
+    resolver = json.dumps({"Kind": "service-resolver", "Name": "postgresql", "Redirect": {"Service": local}})
+    for command in ("services register -name postgresql", f"services deregister -id {local}", "config write -"):
         assert "Permission denied" in consul.lab.run("app-c1", f"consul {command} 2>&1", resolver, check=False)
