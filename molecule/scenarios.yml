@@ -21,14 +21,14 @@ scenarios:
   loki: {minutes: 11, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
   operations: {minutes: 28, mirror: *full}
-  postgresql: {minutes: 20}
+  postgresql: {minutes: 16}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 12}
   redis: {minutes: 10}
   rotation: {minutes: 17}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
-  site: {mirror: *full}
-  site_faults: {mirror: *full}
+  site: {minutes: 33, mirror: *full}
+  site_faults: {minutes: 26, mirror: *full}
   smoke: {minutes: 14}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
