@@ -25,7 +25,7 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: full
-    description: Reports what would change. Also works before the cluster exists.
+    description: Reports what would change. If the cluster cannot be read, warns and reports everything as a change.
   diff_mode:
     support: full
     description: Shows objects before and after, including KV values. Token secrets are never shown.
@@ -157,10 +157,13 @@ kept:
   returned: success
 """
 
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import check_mode
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, keyring, model, state
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import (
@@ -176,19 +179,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 NAMES = {"type": "list", "elements": "str", "default": []}
 
 
-def reconcile(given: dict[str, Any], desired: model.DesiredState, *, check: bool) -> tuple[bool, Plan, list[str]]:
+def reconcile(
+    given: dict[str, Any], desired: model.DesiredState, warn: Callable[[str], None], *, check: bool
+) -> tuple[bool, Plan, list[str]]:
     """Return whether the cluster exists, the plan that was applied, and descriptions of the other changes."""
     access = Access(given["ca"], given["tokens"])
-    try:
-        exists = bootstrap.cluster_exists(given["members"], access, 0 if check else given["timeout"])
-    except Failed:
-        if not check:
-            raise
-        exists = False  # no server is running yet
+    probe = partial(bootstrap.cluster_exists, given["members"], access)
+    if check:
+        exists = check_mode.cluster_exists("Consul", given["members"].values(), probe, given["timeout"], warn)
+    else:
+        exists = probe(given["timeout"])
     if not exists:
         return False, plan(state.with_bookkeeping(desired), {}), []
     with access.client(list(given["members"].values()), timeout=30) as client:
         if check and not select_token(client, given["tokens"]):
+            warn("Consul accepts none of the site's management tokens, so everything is reported as a change")
             return True, plan(state.with_bookkeeping(desired), {}), []
         acl_bootstrap = (
             ["bootstrap the ACL system"] if not check and bootstrap.authenticate(client, given["tokens"]) else []
@@ -251,7 +256,7 @@ def main() -> None:
     params = module.params
     try:
         desired = model.parse_desired_state(params, params["owner"])
-        exists, applied, other_changes = reconcile(params, desired, check=module.check_mode)
+        exists, applied, other_changes = reconcile(params, desired, module.warn, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=str(error))
     for key in applied.kept:

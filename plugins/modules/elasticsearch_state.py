@@ -23,7 +23,7 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: full
-    description: Reports the planned changes, even before the cluster exists.
+    description: Reports the planned changes. If the cluster cannot be read, warns and reports everything as a change.
   diff_mode:
     support: full
     description: Shows everything except passwords.
@@ -136,11 +136,14 @@ left:
 
 import json
 import shutil
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import check_mode
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import bootstrap, plan, state
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -174,16 +177,15 @@ def create_directories(repositories: dict[str, Any]) -> None:
             ) from error
 
 
-def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def reconcile(given: dict[str, Any], warn: Callable[[str], None], *, check: bool) -> dict[str, Any]:
     """Apply the declared state. Raises Failed."""
     desired = plan.declared({**{section: given[section] for section in BODIES}, "users": accounts(given["users"])})
     client = elasticsearch.create_client(given)
-    try:
-        formed = bootstrap.cluster_exists(client, 0 if check else given["timeout"])
-    except Failed:
-        if not check:
-            raise
-        formed = False  # nothing runs yet
+    probe = partial(bootstrap.cluster_exists, client)
+    if check:
+        formed = check_mode.cluster_exists("Elasticsearch", client.urls, probe, given["timeout"], warn)
+    else:
+        formed = probe(given["timeout"])
     reset_users: list[str] = []
     if formed:
         if not check:
@@ -231,7 +233,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        result = reconcile(module.params, check=module.check_mode)
+        result = reconcile(module.params, module.warn, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=f"elasticsearch: {error}")
     for name in result["left"]:

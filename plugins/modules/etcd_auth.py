@@ -143,9 +143,10 @@ def main() -> None:
     try:
         try:
             actual = rules.read(client, access, users)
-        except Unreachable:
+        except Unreachable as error:
             if not module.check_mode:
                 raise
+            module.warn(f"etcd does not respond, so all users and roles are reported as changes: {error}")
             actual = rules.Actual()
         steps = rules.plan(actual, users)
         if not module.check_mode:

@@ -49,6 +49,21 @@ def test_no_server_stops_while_another_is_down(consul: Consul) -> None:
     assert_succeeded(consul.play("site"))
 
 
+def test_check_mode_warns_without_quorum(consul: Consul) -> None:
+    try:
+        for host in MEMBERS[1:]:
+            consul.lab.run(host, "systemctl stop consul")
+        eventually(lambda: not consul.api("status/leader"), 30, "the last server has no leader")
+        checked = consul.play("site", "--check")
+    finally:
+        for host in MEMBERS[1:]:
+            consul.lab.run(host, "systemctl start consul")
+    eventually(consul.is_healthy, 90, "all servers are voters again")
+    output = " ".join((checked.stdout + checked.stderr).split())
+    assert "cannot read the current state of Consul, so everything is reported as a change: " in output
+    assert "Consul has no leader after 60 s" in output
+
+
 @pytest.mark.full
 def test_one_surviving_server_recovers_from_quorum_loss(consul: Consul) -> None:
     """Follow the quorum loss recovery procedure in docs/services/consul.md."""

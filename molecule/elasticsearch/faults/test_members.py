@@ -89,6 +89,20 @@ def test_no_member_stops_while_another_is_down(search: Search) -> None:
     assert_succeeded(search.play("site"))
 
 
+def test_check_mode_warns_without_quorum(search: Search) -> None:
+    try:
+        for host in MEMBERS[1:]:
+            search.lab.run(host, "systemctl stop elasticsearch")
+        checked = search.play("site", "--check")
+    finally:
+        for host in MEMBERS[1:]:
+            search.lab.run(host, "systemctl start --no-block elasticsearch")
+    search.wait_healthy()
+    output = " ".join((checked.stdout + checked.stderr).split())
+    assert "cannot read the current state of Elasticsearch, so everything is reported as a change: " in output
+    assert f"{MEMBERS[0]} cannot elect a master without a quorum" in output
+
+
 def exclusions(search: Search, host: str) -> str:
     """Return the exclusions that a removal left behind."""
     responses = [search.admin_get(path, host) for path in EXCLUSION_PATHS]

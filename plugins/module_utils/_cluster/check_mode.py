@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find out in check mode whether a cluster exists, which must also work before it is deployed."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Callable, Iterable
+from urllib.parse import urlsplit
+
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+
+CONNECT_TIMEOUT = 2
+#: Seconds to wait for running members. Enough for an election; only a real run can start a member that is down.
+MAX_WAIT = 60
+
+
+def is_listening(url: str) -> bool:
+    """Return whether the URL's host and port accept a connection."""
+    parts = urlsplit(url)
+    try:
+        socket.create_connection((parts.hostname, parts.port or 443), CONNECT_TIMEOUT).close()
+    except OSError:
+        return False
+    return True
+
+
+def cluster_exists(
+    service: str, urls: Iterable[str], probe: Callable[[float], bool], timeout: float, warn: Callable[[str], None]
+) -> bool:
+    """Return the result of `probe`, or warn and return False if the cluster cannot be read.
+
+    probe: waits up to the given seconds to find out whether the cluster exists, and raises Failed otherwise.
+    That is not an error here, because a real run may first start members or replace their credentials.
+    """
+    if not any(map(is_listening, urls)):
+        warn(f"{service} is not running on any member yet; everything is reported as a change")
+        return False
+    try:
+        return probe(min(timeout, MAX_WAIT))
+    except Failed as error:
+        warn(f"cannot read the current state of {service}, so everything is reported as a change: {error}")
+        return False

@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check mode waits for a cluster that is running, and never mistakes an unreadable one for a new one silently."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterator
+
+import pytest
+
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import check_mode
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+
+
+@pytest.fixture
+def stopped() -> Iterator[str]:
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"https://127.0.0.1:{reserved.getsockname()[1]}"
+
+
+@pytest.fixture
+def running() -> Iterator[str]:
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        yield f"https://127.0.0.1:{server.getsockname()[1]}"
+
+
+def no_quorum(seconds: float) -> bool:
+    raise Failed(f"no leader after {seconds:g} s")
+
+
+def test_a_cluster_that_is_not_deployed_is_not_waited_for(stopped: str) -> None:
+    warnings: list[str] = []
+    assert not check_mode.cluster_exists("Consul", [stopped], no_quorum, 120, warnings.append)
+    assert warnings == ["Consul is not running on any member yet; everything is reported as a change"]
+
+
+@pytest.mark.parametrize(("timeout", "waited"), [(120, 60), (5, 5)])
+def test_an_unreadable_cluster_is_waited_for_and_reported(
+    stopped: str, running: str, timeout: int, waited: int
+) -> None:
+    warnings: list[str] = []
+    assert not check_mode.cluster_exists("Consul", [stopped, running], no_quorum, timeout, warnings.append)
+    assert warnings == [
+        f"cannot read the current state of Consul, so everything is reported as a change: no leader after {waited} s"
+    ]
+
+
+@pytest.mark.parametrize("exists", [True, False])
+def test_a_readable_cluster_gives_no_warning(running: str, *, exists: bool) -> None:
+    warnings: list[str] = []
+    assert check_mode.cluster_exists("Consul", [running], lambda _: exists, 120, warnings.append) is exists
+    assert not warnings
