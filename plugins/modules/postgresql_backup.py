@@ -119,11 +119,12 @@ def main() -> None:
         module.exit_json(changed=False, leader=not record)
     errors = [f"{name}: {entry['error']}" for name, entry in record["stores"].items() if "error" in entry]
     metrics = rules.summarize_run(record)
-    if len(errors) == len(record["stores"]):
+    succeeded = len(errors) < len(record["stores"])
+    if not succeeded and not record.get("not_due"):
         module.fail_json(msg="postgresql backup: the backup failed in every store: " + "; ".join(errors), leader=True)
     for reason in errors:
         module.warn(f"postgresql backup: this store has no new backup: {reason}")
-    module.exit_json(changed=True, leader=True, statistics=metrics)
+    module.exit_json(changed=succeeded, leader=True, statistics=metrics)
 
 
 if __name__ == "__main__":

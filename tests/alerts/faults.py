@@ -161,9 +161,14 @@ ROUNDS = (
             on(
                 ALL,
                 f"cd {BACKUP_STATE}/metrics && test -e backup.prom || exit 0; cp -p backup.prom {BACKUP_STATE}/kept;"
+                " systemctl stop holdfast-postgresql-backup.timer;"  # its hourly run rewrites the metrics
                 f' sed -i "/^holdfast_backup_finished/s/ [0-9.]*$/ $(date -d "14 hours ago" +%s)/" backup.prom',
             ),
-            on(ALL, f"test ! -e {BACKUP_STATE}/kept || mv {BACKUP_STATE}/kept {BACKUP_STATE}/metrics/backup.prom"),
+            on(
+                ALL,
+                f"test -e {BACKUP_STATE}/kept || exit 0; mv {BACKUP_STATE}/kept {BACKUP_STATE}/metrics/backup.prom;"
+                " systemctl start holdfast-postgresql-backup.timer",
+            ),
             {"service": "postgresql"},
         ),
     ),

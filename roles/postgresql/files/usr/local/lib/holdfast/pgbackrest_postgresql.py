@@ -432,18 +432,27 @@ def back_up(settings: Mapping[str, Any], store: str) -> dict[str, Any]:
         pgbackrest(config, stanza, "expire", f"--set={label}")
     pgbackrest(config, stanza, "expire", f"--repo1-retention-archive={wal_retention}")
     latest = filter_by_cluster(contents, system(settings))["backup"][-1]
+    return {**statistics(latest), "seconds": round(time.time() - start, 1)}
+
+
+def statistics(backup: Mapping[str, Any]) -> dict[str, Any]:
+    """Summarize a backup from `pgbackrest info`."""
+    start, stop = backup["timestamp"]["start"], backup["timestamp"]["stop"]
     return {
-        "label": latest["label"],
-        "start": latest["timestamp"]["start"],
-        "stop": latest["timestamp"]["stop"],
-        "seconds": round(time.time() - start, 1),
-        "bytes": latest["info"]["size"],
-        "stored_bytes": latest["info"]["repository"]["delta"],
+        "label": backup["label"],
+        "start": start,
+        "stop": stop,
+        "seconds": stop - start,
+        "bytes": backup["info"]["size"],
+        "stored_bytes": backup["info"]["repository"]["delta"],
     }
 
 
 def run(given: Mapping[str, Any], *, only_due: bool) -> int:
-    """Back up to each store in turn. Fail only if all backups fail; `report` shows the result per store."""
+    """Back up to each store in turn. Fail only if every store needs a backup and none gets one.
+
+    The metrics cover every store. One that fails keeps the time of its latest backup, which the alert depends on.
+    """
     with (STATE / "run.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         (STATE / "metrics").mkdir(exist_ok=True)
@@ -456,30 +465,40 @@ def run(given: Mapping[str, Any], *, only_due: bool) -> int:
         for store in given["stores"]:
             with contextlib.suppress(Failed, subprocess.TimeoutExpired):  # the backup to this store reports the error
                 ensure_stanza(given, store)
-        stores: dict[str, Any] = {}
+        latest = {store: entry for store, entry in read("latest.json").items() if store in given["stores"]}
+        results: dict[str, Any] = {}
+        not_due = []
         for store in given["stores"]:
+            missed = store in read("missed.json")
+            # The latest known backup decides if the store cannot be read.
+            needed = not only_due or missed or time.time() - latest.get(store, {}).get("stop", 0) >= given["every"]
             try:
-                missed = store in read("missed.json")
                 contents = filter_by_cluster(info(given, store), system(given))["backup"]
-                if only_due and not due(contents, time.time(), given["every"], missed=missed):
-                    continue
-                stores[store] = back_up(given, store)
-                print("{}: {label}, {bytes} bytes, {seconds} s".format(store, **stores[store]))
+                if contents:
+                    latest[store] = statistics(contents[-1])
+                needed = not only_due or due(contents, time.time(), given["every"], missed=missed)
+                if needed:
+                    results[store] = latest[store] = back_up(given, store)
+                    print("{}: {label}, {bytes} bytes, {seconds} s".format(store, **results[store]))
             except (Failed, subprocess.TimeoutExpired) as error:
-                stores[store] = {"error": str(error)}
+                results[store] = {"error": str(error)}
                 print(f"{store}: {error}", file=sys.stderr)
-        if not stores:
+            if not needed:
+                not_due.append(store)
+        write("latest.json", json.dumps(latest, indent=1) + "\n")
+        status = {store: {**latest.get(store, {}), **results.get(store, {})} for store in given["stores"]}
+        for name in ("metrics/backup.prom", "backup.prom"):  # older collectors read the second path
+            write(name, metrics(given["stanza"], status, given["every"]))
+        if not results:
             print("every store has a recent backup")
             return 0
-        summary = {"leader": True, "finished": time.time(), "stores": stores}
+        summary = {"leader": True, "finished": time.time(), "stores": results, "not_due": not_due}
         write("run.json", json.dumps(summary, indent=1) + "\n")
-        for name in ("metrics/backup.prom", "backup.prom"):  # older collectors read the second path
-            write(name, metrics(given["stanza"], stores, given["every"]))
-    return int(all("error" in entry for entry in stores.values()))
+    return int(not not_due and all("error" in entry for entry in results.values()))
 
 
 def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) -> str:
-    """Format the metrics of the last run in the Prometheus text format, for a textfile collector."""
+    """Format the status of each store in the Prometheus text format, for a textfile collector."""
     gauges: list[tuple[str, str, Callable[[Mapping[str, Any]], Any]]] = [
         ("success", "Whether the newest attempt worked", lambda entry: int("error" not in entry)),
         ("finished_timestamp_seconds", "When the latest backup finished", lambda entry: entry.get("stop")),

@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The hourly backup check keeps reporting every store, so that BackupTooOld can fire for one that is down."""
+
+from __future__ import annotations
+
+import re
+
+from molecule.postgresql.faults.test_backup_store import DOWN, OTHER, STATE, store_down
+from molecule.postgresql.tests.test_backup import leader
+from tests.integration.conftest import RunningLab
+
+
+def metrics_after_check(lab: RunningLab, host: str) -> dict[tuple[str, str], str]:
+    """Run the timer's unit, which must succeed, and return the values by metric and store."""
+    lab.run(host, "systemctl start holdfast-postgresql-backup@due.service", timeout=300)
+    text = lab.run(host, f"cat {STATE}/metrics/backup.prom")
+    series = re.findall(r'(?m)^holdfast_backup_(\w+)\{.*store="([^"]+)"\} (\S+)$', text)
+    return {(name, store): value for name, store, value in series}
+
+
+def test_a_store_outage_keeps_the_time_of_the_latest_backups(lab: RunningLab) -> None:
+    host = leader(lab)
+    before = metrics_after_check(lab, host)
+    assert (before["success", DOWN], before["success", OTHER]) == ("1", "1")
+    with store_down(lab):
+        during = metrics_after_check(lab, host)
+        with store_down(lab, OTHER):
+            both = metrics_after_check(lab, host)
+            requested = lab.run(host, "systemctl start holdfast-postgresql-backup@now.service || echo failed")
+    lab.run(host, "systemctl reset-failed holdfast-postgresql-backup@now.service")
+    assert requested.strip() == "failed"
+    assert (during["success", DOWN], during["success", OTHER]) == ("0", "1")
+    assert (both["success", DOWN], both["success", OTHER]) == ("0", "0")
+    for store in (DOWN, OTHER):
+        key = "finished_timestamp_seconds", store
+        assert before[key] == during[key] == both[key]
+    after = metrics_after_check(lab, host)
+    assert (after["success", DOWN], after["success", OTHER]) == ("1", "1")
