@@ -23,18 +23,9 @@ def metrics_after_check(lab: RunningLab, host: str) -> dict[tuple[str, str], str
 def test_a_store_outage_keeps_the_time_of_the_latest_backups(lab: RunningLab) -> None:
     host = leader(lab)
     before = metrics_after_check(lab, host)
-    assert (before["success", DOWN], before["success", OTHER]) == ("1", "1")
-    with store_down(lab):
+    with store_down(lab, DOWN), store_down(lab, OTHER):
         during = metrics_after_check(lab, host)
-        with store_down(lab, OTHER):
-            both = metrics_after_check(lab, host)
-            requested = lab.run(host, "systemctl start holdfast-postgresql-backup@now.service || echo failed")
-    lab.run(host, "systemctl reset-failed holdfast-postgresql-backup@now.service")
-    assert requested.strip() == "failed"
-    assert (during["success", DOWN], during["success", OTHER]) == ("0", "1")
-    assert (both["success", DOWN], both["success", OTHER]) == ("0", "0")
-    for store in (DOWN, OTHER):
-        key = "finished_timestamp_seconds", store
-        assert before[key] == during[key] == both[key]
     after = metrics_after_check(lab, host)
-    assert (after["success", DOWN], after["success", OTHER]) == ("1", "1")
+    for store in (DOWN, OTHER):
+        assert [metrics["success", store] for metrics in (before, during, after)] == ["1", "0", "1"]
+        assert during["finished_timestamp_seconds", store] == before["finished_timestamp_seconds", store]

@@ -218,6 +218,37 @@ def test_metrics_report_backup_status_per_store(script: ModuleType) -> None:
     assert text.endswith("\n")
 
 
+@pytest.mark.parametrize(
+    ("hours", "only_due", "status"),
+    [
+        pytest.param({"a": 1, "b": 1}, True, 0, id="no backup is due"),
+        pytest.param({"a": 1, "b": 7}, True, 0, id="one store has a recent backup"),
+        pytest.param({"a": 7, "b": 7}, True, 1, id="every backup is overdue"),
+        pytest.param({}, True, 1, id="no backup is known"),
+        pytest.param({"a": 1, "b": 1}, False, 1, id="a backup was requested"),
+    ],
+)
+def test_unreachable_stores_fail_the_run_only_if_each_needs_a_backup(
+    script: ModuleType,
+    monkeypatch: pytest.MonkeyPatch,
+    settings: dict[str, Any],
+    *,
+    hours: dict[str, int],
+    only_due: bool,
+    status: int,
+) -> None:
+    stores = Stores(script, "a", "b")
+    monkeypatch.setattr(script, "pgbackrest", lambda config, *_, **__: stores(config))
+    monkeypatch.setattr(script, "is_leader", lambda _: True)
+    stops = {store: int(datetime.now(UTC).timestamp()) - age * 3600 for store, age in hours.items()}
+    script.write("latest.json", json.dumps({store: {"stop": stop} for store, stop in stops.items()}))
+    assert script.run({**settings, "every": 6 * 3600}, only_due=only_due) == status
+    assert script.read("run.json")["stores"] == {store: {"error": "unable to connect"} for store in "ab"}
+    text = (script.STATE / "metrics/backup.prom").read_text()
+    for store, stop in stops.items():
+        assert f'_finished_timestamp_seconds{{service="postgresql",stanza="x",store="{store}"}} {stop}\n' in text
+
+
 def test_new_cluster_does_not_expire_the_wal_of_a_previous_cluster(script: ModuleType) -> None:
     stored = [
         backup_info | {"database": {"id": number}}
