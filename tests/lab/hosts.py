@@ -36,6 +36,18 @@ SHARED = "/srv/shared"
 _SHARING = {"elasticsearch", "loki"}
 _KMSG = {"PathOnHost": "/dev/kmsg", "PathInContainer": "/dev/kmsg", "CgroupPermissions": "rwm"}
 """The kubelet exits without this device."""
+_SESSIONS = "[Slice]\nCPUWeight=25\n"
+"""On a busy machine, a host's services come before Ansible's modules, which run in SSH sessions."""
+
+
+def cpu_share(cgroup_driver: str) -> dict[str, Any]:
+    """Return the container settings that give a host four times the default share of CPU time.
+
+    With the cgroupfs driver, containers share one cgroup by default. The kernel gives that as much CPU time as a single
+    session, and each Ansible worker is a session, so a run would starve the whole lab.
+    """
+    parent = {"CgroupParent": "/"} if cgroup_driver == "cgroupfs" else {}
+    return {"CpuShares": 4096, **parent}
 
 
 def container(lab: str, host: Host, site: Site, image: str, labels: dict[str, str]) -> dict[str, Any]:
@@ -137,7 +149,7 @@ def new_key() -> tuple[str, str]:
 
 
 def initial_files(host: Host, site: Site, proxy: str, authorized: str, key: tuple[str, str]) -> bytes:
-    """Return a tar archive of a host's initial files: names, SSH host key, authorized keys and package cache."""
+    """Return a tar archive of a host's initial files: names, SSH host key, authorized keys and lab settings."""
     lab_directory = "usr/lib/holdfast-lab"
     address, _, port = proxy.removeprefix("http://").partition(":")
     files: list[tuple[str, str, int, int]] = [
@@ -147,6 +159,7 @@ def initial_files(host: Host, site: Site, proxy: str, authorized: str, key: tupl
         (f"{lab_directory}/packages-cache", f"{address} {port}\n", 0o644, 0),
         ("etc/ssh/ssh_host_ed25519_key", key[0], 0o600, 0),
         ("etc/ssh/ssh_host_ed25519_key.pub", key[1], 0o644, 0),
+        ("usr/lib/systemd/system/user.slice.d/lab.conf", _SESSIONS, 0o644, 0),
         ("home/deploy/.ssh/authorized_keys", authorized, 0o600, 1000),
     ]
     buffer = io.BytesIO()

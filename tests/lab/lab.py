@@ -276,9 +276,11 @@ class Lab:
             log_progress(f"starting {', '.join(container.labels['holdfast.host'] for container in stopped)}")
         keys = {host.name: hosts.new_key() for host in missing}
         self._update_known_hosts(model, {name: public for name, (_, public) in keys.items()})
+        cgroup_driver = client.info()["CgroupDriver"]
 
         def create(host: sites.Host) -> None:
             config = hosts.container(self.name, host, model, host_image, self.labels)
+            config["HostConfig"].update(hosts.cpu_share(cgroup_driver))
             authorized = (self.home / "id_ed25519.pub").read_text()
             files = hosts.initial_files(host, model, proxy, authorized, keys[host.name])
             client.api.start(hosts.create(client, f"{self.name}-{host.name}", config, files))

@@ -29,6 +29,11 @@ def test_container_joins_the_network_of_its_zone_and_tier() -> None:
     assert config["HostConfig"]["Mounts"][0]["VolumeOptions"]["Labels"] == {"holdfast.lab": "x"}
 
 
+def test_only_the_cgroupfs_driver_gets_a_parent_that_is_not_a_slice() -> None:
+    assert hosts.cpu_share("cgroupfs")["CgroupParent"] == "/"
+    assert "CgroupParent" not in hosts.cpu_share("systemd")
+
+
 @pytest.mark.parametrize(
     ("files", "servers"),
     [
