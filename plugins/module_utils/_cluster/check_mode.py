@@ -5,25 +5,14 @@
 
 from __future__ import annotations
 
-import socket
 from collections.abc import Callable, Iterable
 from urllib.parse import urlsplit
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
-CONNECT_TIMEOUT = 2
 #: Seconds to wait for running members. Enough for an election; only a real run can start a member that is down.
 MAX_WAIT = 60
-
-
-def is_listening(url: str) -> bool:
-    """Return whether the URL's host and port accept a connection."""
-    parts = urlsplit(url)
-    try:
-        socket.create_connection((parts.hostname, parts.port or 443), CONNECT_TIMEOUT).close()
-    except OSError:
-        return False
-    return True
 
 
 def cluster_exists(
@@ -34,7 +23,7 @@ def cluster_exists(
     probe: waits up to the given seconds to find out whether the cluster exists, and raises Failed otherwise.
     That is not an error here, because a real run may first start members or replace their credentials.
     """
-    if not any(map(is_listening, urls)):
+    if not any(ports.is_open(url.hostname or "", url.port or 443) for url in map(urlsplit, urls)):
         warn(f"{service} is not running on any member yet; everything is reported as a change")
         return False
     try:

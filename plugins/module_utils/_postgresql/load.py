@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from itertools import groupby
 from typing import Any, Optional
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
     FLAGS,
     Acl,
@@ -379,15 +380,11 @@ def advisory_lock(connect: Connect, error: type[Exception]) -> Iterator[None]:
         yield
 
 
-def is_listening(hosts: Iterable[str], port: int, seconds: float = 2) -> bool:
+def is_listening(hosts: Iterable[str], port: int) -> bool:
     """Return whether a server listens at any of the addresses; a path is a Unix socket directory."""
-    for host in hosts:
-        unix = host.startswith("/")
-        try:
-            with socket.socket(socket.AF_UNIX) if unix else socket.create_connection((host, port), seconds) as channel:
-                if unix:
-                    channel.connect(f"{host}/.s.PGSQL.{port}")
-                return True
-        except OSError:
-            continue
-    return False
+    return any(_has_socket(host, port) if host.startswith("/") else ports.is_open(host, port) for host in hosts)
+
+
+def _has_socket(directory: str, port: int) -> bool:
+    with socket.socket(socket.AF_UNIX) as channel:
+        return channel.connect_ex(f"{directory}/.s.PGSQL.{port}") == 0

@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import deadline
 
 
@@ -22,7 +23,7 @@ def _is_reachable(action: Any) -> bool:
     arguments = " ".join(str(connection.get_option(f"ssh_{name}")) for name in ("args", "common_args", "extra_args"))
     if re.search(r"Proxy(Jump|Command)|(^|\s)-J", arguments):
         return False
-    return deadline.listens(str(connection.get_option("host")), int(connection.get_option("port") or 22))
+    return ports.is_open(str(connection.get_option("host")), int(connection.get_option("port") or 22), deadline.PROBE)
 
 
 def reason(error: object) -> str:

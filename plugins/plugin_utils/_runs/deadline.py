@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import signal
-import socket
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -19,15 +18,6 @@ EXTRA = 30
 
 class Expired(BaseException):
     """The host did not respond in time. Not an `Exception`, which the SSH plugin would catch and retry."""
-
-
-def listens(address: str, port: int) -> bool:
-    """Return whether the host accepts a TCP connection."""
-    try:
-        socket.create_connection((address, port), PROBE).close()
-    except OSError:
-        return False
-    return True
 
 
 @contextmanager
