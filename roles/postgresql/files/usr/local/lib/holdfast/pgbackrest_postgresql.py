@@ -133,14 +133,18 @@ def should_fetch(before: Mapping[str, Any], place: int, now: float) -> tuple[boo
     return bool(is_next or timed_out), {**before, "place": place, "last": now, "got": False}
 
 
+def is_old(stop: float, now: float, every: int) -> bool:
+    """Return whether a backup is `every` seconds old. A timer that fires slightly early still counts."""
+    return now - stop >= every - 600
+
+
 def due(backups: Sequence[Mapping[str, Any]], now: float, every: int, *, missed: bool) -> bool:
     """Return whether a store needs a full backup.
 
-    It does if it has none, if the latest is `every` seconds old, or if later WAL is missing. A timer that fires
-    slightly early still counts.
+    It does if it has none, if the latest is old, or if later WAL is missing.
     """
     fulls = [backup["timestamp"]["stop"] for backup in backups if backup["type"] == "full"]
-    return missed or not fulls or now - max(fulls) >= every - 600
+    return missed or not fulls or is_old(max(fulls), now, every)
 
 
 def skipped_stores(missed: Mapping[str, Mapping[str, Any]], now: float) -> set[str]:
@@ -471,7 +475,7 @@ def run(given: Mapping[str, Any], *, only_due: bool) -> int:
         for store in given["stores"]:
             missed = store in read("missed.json")
             # The latest known backup decides if the store cannot be read.
-            needed = not only_due or missed or time.time() - latest.get(store, {}).get("stop", 0) >= given["every"]
+            needed = not only_due or missed or is_old(latest.get(store, {}).get("stop", 0), time.time(), given["every"])
             try:
                 contents = filter_by_cluster(info(given, store), system(given))["backup"]
                 if contents:
