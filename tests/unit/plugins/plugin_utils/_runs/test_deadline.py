@@ -10,6 +10,7 @@ import time
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import deadline
 
 
@@ -25,11 +26,11 @@ def test_a_host_that_accepts_connections_gets_more_time():
         address = server.getsockname()
 
         def alive():
-            probes.append(deadline.listens(*address))
+            probes.append(ports.is_open(*address))
             return probes[0]
 
         with deadline.within(0.1, alive):
             while not probes:
                 time.sleep(0.05)
     assert probes == [True]
-    assert not deadline.listens(*address)
+    assert not ports.is_open(*address)
