@@ -14,14 +14,14 @@ scenarios:
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
   kubernetes:
-    minutes: 20
+    minutes: 51
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 11, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
   operations: {minutes: 28, mirror: *full}
-  postgresql: {minutes: 16}
+  postgresql: {minutes: 26}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 12}
   redis: {minutes: 10}
