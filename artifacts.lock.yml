@@ -236,18 +236,33 @@ artifacts:
     images:
       pause: {reference: "registry.k8s.io/pause:{version}"}
 
-  # Collects logs on hosts. The version is that of the OpenTelemetry Collector it is built from. The go.mod next to its
-  # sources lists each component.
+  # The OpenTelemetry Collector's contrib distribution. A source build has only the components that the collector role configures.
   collector:
-    version: 0.165.0
-    install: [holdfast-collector]
+    version: 0.146.1
+    install: [otelcol-contrib]
+    release:
+      url: https://github.com/open-telemetry/opentelemetry-collector-releases/releases/download/v{version}/{program}_{version}_linux_{architecture}.tar.gz
+      checksum: "https://github.com/open-telemetry/opentelemetry-collector-releases/releases/download/v{version}/\
+        opentelemetry-collector-releases_otelcol-contrib_checksums.txt"
+      member: "{program}"
     build:
       binaries:
-        holdfast-collector: ./programs/collector
-      stamps:
-        main.version: "{version}"
-      sha256:
-        amd64: e5f5c5e20609d5d470765a50d44b5e7385e9dc500efb6c13960f719e195309e9
+        otelcol-contrib: go.opentelemetry.io/collector/cmd/builder
+      tags: [grpcnotrace]
+      modules:
+        go.opentelemetry.io/collector/cmd/builder: v{version}
+        go.opentelemetry.io/collector/receiver/otlpreceiver: v{version}
+        go.opentelemetry.io/collector/processor/memorylimiterprocessor: v{version}
+        go.opentelemetry.io/collector/exporter/otlpexporter: v{version}
+        go.opentelemetry.io/collector/exporter/otlphttpexporter: v{version}
+        github.com/open-telemetry/opentelemetry-collector-contrib/receiver/filelogreceiver: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/receiver/journaldreceiver: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/processor/tailsamplingprocessor: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/processor/transformprocessor: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/connector/failoverconnector: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/exporter/elasticsearchexporter: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/exporter/prometheusexporter: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage: v{major}.{minor}.0
 
   # Licensed under MPL 2.0, as are the 1.15 and 1.16 releases of 2023. To use a newer version, set it in your own lock file.
   consul:

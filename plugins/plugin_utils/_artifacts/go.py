@@ -10,6 +10,7 @@ The toolchain is pinned too: Go 1.21 or newer downloads it through the module pr
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -23,6 +24,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock 
 MIN_VERSION = (1, 21)
 BUILD_TIMEOUT = 4 * 3600.0
 """Build timeout in seconds. The longest build takes five minutes on two idle cores."""
+COLLECTOR_BUILDER = "go.opentelemetry.io/collector/cmd/builder"
+"""As a binary's package, this means the OpenTelemetry Collector whose components are the recipe's other modules."""
 _PARALLEL = re.compile(r"-p=\d+")
 
 
@@ -35,6 +38,19 @@ def module(build: Build, artifact: Artifact) -> str:
         lines.append(f"replace {name} => {other or name} {version}")
     lines += [f"exclude {name} {artifact.expand(version)}" for name, version in build.exclude.items()]
     return "\n".join(lines) + "\n"
+
+
+def collector_manifest(build: Build, artifact: Artifact, program: str) -> str:
+    """Return the manifest for the Collector's builder. A component's kind is part of its module path."""
+    components = {
+        f"{kind}s": [
+            {"gomod": f"{name} {artifact.expand(version)}"}
+            for name, version in build.modules.items()
+            if f"/{kind}/" in name
+        ]
+        for kind in ("receiver", "processor", "exporter", "connector", "extension")
+    }
+    return json.dumps({"dist": {"name": program, "version": artifact.version, "output_path": program}, **components})
 
 
 def environment(go: str, architecture: str, given: Mapping[str, str]) -> dict[str, str]:
@@ -142,10 +158,13 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
     """
     recipe = artifact.recipe()
     environ = environment(artifact.go, architecture, os.environ)
-    local = {program: package for program, package in recipe.binaries.items() if package.startswith("./")}
+    local = {name: path for name, path in recipe.binaries.items() if path.startswith("./") or path == COLLECTOR_BUILDER}
     for program, package in local.items():
         source = work / program
-        shutil.copytree(COLLECTION / package, source)
+        if package == COLLECTOR_BUILDER:
+            _generate_collector(artifact, program, work, environ)
+        else:
+            shutil.copytree(COLLECTION / package, source)
         _run(command(recipe, artifact, ["."], str(output / program)), source, environ)
         _copy_module_files(source, output)
     packages = {program: package for program, package in recipe.binaries.items() if program not in local}
@@ -160,6 +179,15 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
     if rest:
         _run(command(recipe, artifact, rest, f"{output}/"), work, environ)
     _copy_module_files(work, output)
+
+
+def _generate_collector(artifact: Artifact, program: str, work: Path, environ: Mapping[str, str]) -> None:
+    """Let the Collector's builder write a main module to work/program. It is then compiled like any other."""
+    recipe = artifact.recipe()
+    (work / "manifest.json").write_text(collector_manifest(recipe, artifact, program), encoding="utf-8")
+    builder = f"{COLLECTOR_BUILDER}@{artifact.expand(recipe.modules[COLLECTOR_BUILDER])}"
+    options = ["--config=manifest.json", "--skip-get-modules", "--skip-compilation"]
+    _run(["go", "run", "-trimpath", builder, *options], work, {**environ, "GOOS": "", "GOARCH": ""})
 
 
 def _copy_module_files(module: Path, output: Path) -> None:
