@@ -252,14 +252,16 @@ artifacts:
       modules:
         go.opentelemetry.io/collector/cmd/builder: v{version}
         go.opentelemetry.io/collector/receiver/otlpreceiver: v{version}
+        go.opentelemetry.io/collector/processor/batchprocessor: v{version}
         go.opentelemetry.io/collector/processor/memorylimiterprocessor: v{version}
         go.opentelemetry.io/collector/exporter/otlpexporter: v{version}
         go.opentelemetry.io/collector/exporter/otlphttpexporter: v{version}
         github.com/open-telemetry/opentelemetry-collector-contrib/receiver/filelogreceiver: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/receiver/journaldreceiver: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/processor/filterprocessor: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/processor/tailsamplingprocessor: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/processor/transformprocessor: v{major}.{minor}.0
-        github.com/open-telemetry/opentelemetry-collector-contrib/connector/failoverconnector: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/connector/roundrobinconnector: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/exporter/elasticsearchexporter: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/exporter/prometheusexporter: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage: v{major}.{minor}.0
