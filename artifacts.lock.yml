@@ -259,6 +259,7 @@ artifacts:
         github.com/open-telemetry/opentelemetry-collector-contrib/receiver/filelogreceiver: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/receiver/journaldreceiver: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/processor/filterprocessor: v{major}.{minor}.0
+        github.com/open-telemetry/opentelemetry-collector-contrib/processor/groupbyattrsprocessor: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/processor/tailsamplingprocessor: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/processor/transformprocessor: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/connector/roundrobinconnector: v{major}.{minor}.0
