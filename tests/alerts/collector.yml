@@ -7,7 +7,12 @@ tests:
     input_series:
       - {series: 'otelcol_exporter_queue_size{host="data-a1", zone="a", data_type="logs"}', values: 0x9 0+1x60}
       - {series: 'otelcol_exporter_queue_capacity{host="data-a1", zone="a", data_type="logs"}', values: 100x70}
-      - {series: 'otelcol_exporter_lost_log_records{host="data-a1", zone="a"}', values: 0x29 7x40}
+      - {series: 'up{job="collector", host="data-a1", zone="a"}', values: 1x70}
+      - {series: 'otelcol_exporter_send_failed_log_records{host="data-a1", zone="a"}', values: _x30 1x40}
+      - {series: 'otelcol_exporter_send_failed_spans{host="data-a1", zone="a"}', values: _x30 2x40}
+      - {series: 'otelcol_elasticsearch_docs_processed{host="data-a1", zone="a", error_type="parsing", http_response_status_code="400"}', values: _x30 4x40}
+      - {series: 'otelcol_elasticsearch_docs_processed{host="data-a1", zone="a", error_type="conflict", http_response_status_code="409"}', values: 0+9x70}
+      - {series: 'otelcol_elasticsearch_docs_processed{host="data-a1", zone="a", outcome="timeout"}', values: 0+9x70}
     alert_rule_test:
       - {eval_time: 40m, alertname: LogExportBacklog, exp_alerts: []}
       - eval_time: 50m
@@ -65,19 +70,13 @@ tests:
               summary: "a1 has sent no logs for 3 hours"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostsendsnologs
 
-  # The metrics file of a1 is no longer written.
+  # a1 stops reporting its own metrics.
   - interval: 1m
     input_series:
       - {series: 'up{job="collector", host="a1"}', values: 1x20}
       - {series: 'up{job="collector", host="b1"}', values: 1x20}
-      - {series: 'up{job="node_exporter", host="a1"}', values: 1x20}
-      - {series: 'up{job="node_exporter", host="b1"}', values: 1x20}
-      - {series: 'otelcol_exporter_queue_size{host="a1"}', values: 0x20}
+      - {series: 'otelcol_exporter_queue_size{host="a1"}', values: 0x4 stale}
       - {series: 'otelcol_exporter_queue_size{host="b1"}', values: 0x20}
-      - {series: 'node_time_seconds{host="a1"}', values: 0+60x20}
-      - {series: 'node_time_seconds{host="b1"}', values: 0+60x20}
-      - {series: 'node_textfile_mtime_seconds{file="/var/lib/holdfast/collector/metrics/collector.prom", host="a1"}', values: 0x20}
-      - {series: 'node_textfile_mtime_seconds{file="/var/lib/holdfast/collector/metrics/collector.prom", host="b1"}', values: 0+60x20}
     alert_rule_test:
       - {eval_time: 14m, alertname: MetricsMissing, exp_alerts: []}
       - eval_time: 15m

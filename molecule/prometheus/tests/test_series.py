@@ -13,12 +13,14 @@ from molecule.prometheus.conftest import Monitoring
 from tests.waiting import eventually
 
 #: Series that exist only at times: for restore-tested backups, a rotation in progress, secrets with a lifetime, and
-#: traces.
+#: rejected logs or traces.
 INTERMITTENT = {
     "holdfast_restore_tested_timestamp_seconds",
     "holdfast_rotation_started_timestamp_seconds",
     "holdfast_secret_due_seconds",
-    "otelcol_exporter_lost_spans",
+    "otelcol_exporter_enqueue_failed_spans",
+    "otelcol_exporter_send_failed_log_records",
+    "otelcol_exporter_send_failed_spans",
 }
 #: Series of features that no lab has: RAID, remote write, Redis Cluster, ILM, shovels and RabbitMQ 4.2.
 OPTIONAL = re.compile(

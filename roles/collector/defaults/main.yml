@@ -11,6 +11,10 @@ collector_slow: 1000
 # Percentage of all other requests whose traces are sampled.
 collector_share: 10.0
 
+# OTLP endpoints that receive the sampled traces, with or without Jaeger: {tempo: {url: "https://tempo.example.org:4318"}}.
+# An entry also takes `protocol` (http or grpc), `headers`, and `ca` (PEM; by default the system's and the site's roots).
+collector_trace_endpoints: {}
+
 # Disk space for queuing logs that cannot be sent yet, in MiB or with a unit such as 2GiB. When the queue is full, logs wait at their source.
 collector_queue: 1024
 

@@ -11,10 +11,18 @@ groups:
         annotations:
           summary: "The disk queue for {{ $labels.data_type }} on {{ $labels.host }} is {{ $value | humanizePercentage }} full"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#logexportbacklog
-      - alert: LogRecordsRejected
+      # Upstream creates these counters at the first failure. A conflict (409) is a record that was sent twice.
+      - record: holdfast:collector_rejected:total
         expr: >-
-          sum by (host, zone) (increase(otelcol_exporter_lost_log_records[1h])) > 0
-          or sum by (host, zone) (increase(otelcol_exporter_lost_spans[1h])) > 0
+          sum by (host, zone) (
+            otelcol_exporter_send_failed_log_records
+            or label_replace(otelcol_exporter_send_failed_spans, "kind", "sent spans", "", "")
+            or label_replace(otelcol_exporter_enqueue_failed_spans, "kind", "queued spans", "", "")
+            or otelcol_elasticsearch_docs_processed{error_type!="", http_response_status_code!="409"}
+            or 0 * (up{job="collector"} == 1)
+          )
+      - alert: LogRecordsRejected
+        expr: increase(holdfast:collector_rejected:total[1h]) > 0
         labels: {severity: warning, service: collector}
         annotations:
           summary: "{{ $value | humanize }} log records or spans from {{ $labels.host }} were permanently rejected in the last hour"
@@ -44,13 +52,8 @@ groups:
           summary: "{{ $labels.host }} has sent no logs for 3 hours"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#hostsendsnologs
 
-      # The collector writes its metrics to a file, which remains after the collector stops.
       - alert: MetricsMissing
-        expr: >-
-          up{job="collector"} == 1 and on (host) up{job="node_exporter"} == 1 unless on (host) (
-            otelcol_exporter_queue_size
-            and on (host) node_time_seconds - on (host) node_textfile_mtime_seconds{file="/var/lib/holdfast/collector/metrics/collector.prom"} < 300
-          )
+        expr: up{job="collector"} == 1 unless on (host) otelcol_exporter_queue_size
         for: 10m
         labels: {severity: warning, service: collector}
         annotations:

@@ -23,6 +23,12 @@ argument_specs:
         description: Percentage of all other requests whose traces are sampled.
         type: float
         default: 10.0
+      collector_trace_endpoints:
+        description: 'OTLP endpoints that receive the sampled traces, with or without Jaeger: {tempo: {url: "https://tempo.example.org:4318"}}.
+          An entry also takes `protocol` (http or grpc), `headers`, and `ca` (PEM; by default the system''s and the site''s
+          roots).'
+        type: dict
+        default: {}
       collector_queue:
         description: Disk space for queuing logs that cannot be sent yet, in MiB or with a unit such as 2GiB. When the queue
           is full, logs wait at their source.

@@ -10,6 +10,18 @@
           outside /var/log must not contain spaces, quotes, backslashes, colons, % or $
         quiet: true
 
+    - name: Check the trace endpoints
+      ansible.builtin.assert:
+        that:
+          - item is match('[a-z0-9_-]+$')
+          - collector_trace_endpoints[item].url | default('') is match('https?://[^/@ ]+(/|$)')
+          - collector_trace_endpoints[item].protocol | default('http') in ['http', 'grpc']
+        fail_msg: >-
+          collector_trace_endpoints.{{ item }}: needs a name of lowercase letters, digits, - and _, a `url` such as
+          https://tempo.example.org:4318 (credentials go in `headers`), and `protocol` http or grpc
+        quiet: true
+      loop: "{{ collector_trace_endpoints | list }}"
+
     - name: Install the collector binary
       holdfast.platform.artifact:
         names: [collector]
@@ -18,18 +30,19 @@
         lock: "{{ mirror_lock | default(omit) }}"
       register: __collector_binary
 
-    # The collector rereads the certificate for each connection.
+    # The collector reloads the certificate by itself.
     - name: Issue the certificate
       holdfast.platform.certificate:
         service: collector
-      when: __collector_loki or __collector_metrics_enabled
+      when: __collector_loki or __collector_metrics_enabled or __collector_jaeger | length > 0
 
     - name: Apply the configuration
       holdfast.platform.bundle:
         name: collector
         files: "{{ __collector_files }}"
-        directories: {/var/lib/holdfast/collector: {}, /var/lib/holdfast/collector/metrics: {}}   # other services read the metrics here
-        validate: [[/usr/local/bin/holdfast-collector, validate, "--config={{ __collector_directory }}/collector.json"]]
+        defaults: {unit: "{{ __collector_unit }}", effect: restart}
+        directories: {/var/lib/holdfast/collector: {}}
+        validate: ["{{ ['/usr/local/bin/otelcol-contrib', 'validate'] + __collector_arguments }}"]
       register: __collector_bundle
 
     - name: Start or restart the collector

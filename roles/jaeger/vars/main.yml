@@ -11,13 +11,12 @@ __jaeger_ready:
   key: "{{ __jaeger_pki }}/jaeger.key"
 __jaeger_guard: "{{ lookup('holdfast.platform.guard', 'jaeger', lock=false) }}"
 
-__jaeger_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/reader', 'user': 'holdfast-logs-reader', 'login': {}}]) | first }}"
+__jaeger_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/jaeger', 'user': 'holdfast-logs-jaeger', 'login': {}}]) | first }}"
 __jaeger_files:
   /etc/holdfast/jaeger/jaeger.json: {content: "{{ __jaeger_configuration | to_json }}"}
   /etc/holdfast/jaeger/password: {mode: "0640", group: jaeger, content: "{{ __jaeger_login.password }}"}
   /etc/systemd/system/holdfast-jaeger.service: {}
 
-# Jaeger only queries traces. The collectors write them.
 __jaeger_configuration:
   extensions:
     jaeger_storage: {backends: {site: {elasticsearch: "{{ __jaeger_elasticsearch | combine(jaeger_elasticsearch_settings, recursive=true) }}"}}}
@@ -27,15 +26,18 @@ __jaeger_configuration:
       grpc: {endpoint: "127.0.0.1:{{ lookup('holdfast.platform.port', 'jaeger', 'grpc') }}"}
       http:
         endpoint: "{{ __jaeger_url | urlsplit('netloc') }}"
-        tls:
+        tls: &tls
           cert_file: "{{ __jaeger_pki }}/jaeger.crt"
           key_file: "{{ __jaeger_pki }}/jaeger.key"
           client_ca_file: "{{ __jaeger_pki }}/ca.crt"
-  receivers: {nop: {}}
-  exporters: {nop: {}}
+  receivers:
+    otlp: {protocols: {http: {endpoint: "{{ __jaeger_self.address }}:{{ lookup('holdfast.platform.port', 'jaeger', 'otlp') }}", tls: *tls}}}
+  exporters:
+    # This queue is in memory. Once it is full, Jaeger refuses spans, and they stay in the collectors' disk queues.
+    jaeger_storage_exporter: {trace_storage: site, queue: {enabled: true, sizer: requests, queue_size: 20, num_consumers: 2}}
   service:
     extensions: [jaeger_storage, jaeger_query]
-    pipelines: {traces: {receivers: [nop], exporters: [nop]}}
+    pipelines: {traces: {receivers: [otlp], exporters: [jaeger_storage_exporter]}}
     telemetry: {metrics: {level: none}}
 __jaeger_elasticsearch:
   server_urls: "{{ jaeger_elasticsearch_members | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'elasticsearch', 'http')) }}"

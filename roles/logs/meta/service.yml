@@ -6,7 +6,8 @@ kind: stateless
 after: [elasticsearch]
 secrets:
   writer: {length: 32, rotation: alternate}    # for hosts to send logs
-  reader: {length: 32, rotation: alternate}    # for Jaeger to read traces
+  reader: {length: 32, rotation: alternate}    # for Grafana to read logs
+  jaeger: {length: 32, rotation: alternate}    # for Jaeger to read and write traces
   keeper: {length: 32, rotation: alternate}    # for reading everything and deleting expired indices
 connects: {elasticsearch: http}
 reads: [elasticsearch/admin]

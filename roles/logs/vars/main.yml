@@ -17,16 +17,23 @@ __logs_state:
     holdfast-logs-writer: {indices: [{names: &all [holdfast-logs-*, holdfast-traces-*], privileges: [auto_configure, create_doc]}]}
     holdfast-logs-keeper: {cluster: [monitor], indices: [{names: *all, privileges: [read, view_index_metadata, monitor, delete_index]}]}
     holdfast-logs-reader: {cluster: [monitor], indices: [{names: *all, privileges: [read, view_index_metadata]}]}
+    holdfast-logs-jaeger: {cluster: [monitor], indices: [{names: [holdfast-traces-*], privileges: [read, view_index_metadata, auto_configure, create]}]}
   users: >-
     {{ lookup('holdfast.platform.elasticsearch_users',
               {'holdfast-logs': {'secret': 'logs/writer', 'roles': 'holdfast-logs-writer'},
                'holdfast-logs-keeper': {'secret': 'logs/keeper', 'roles': 'holdfast-logs-keeper'},
+               'holdfast-logs-jaeger': {'secret': 'logs/jaeger', 'roles': 'holdfast-logs-jaeger'},
                'holdfast-logs-reader': {'secret': 'logs/reader', 'roles': 'holdfast-logs-reader'}}) }}
 __logs_template:
   index_patterns: [holdfast-logs-*]
   priority: 500
   template:
-    settings: {number_of_shards: 1, number_of_replicas: "{{ __logs_replicas }}", codec: best_compression}
+    settings:
+      number_of_shards: 1
+      number_of_replicas: "{{ __logs_replicas }}"
+      codec: best_compression
+      # A record is stored even if one of its fields cannot be indexed.
+      mapping: {ignore_malformed: true, total_fields: {ignore_dynamic_beyond_limit: true}}
     mappings:
       subobjects: false      # one field name may be a prefix of another
       dynamic_templates:
@@ -76,6 +83,7 @@ __logs_login:
 __logs_logins:
   - {secret: logs/writer, user: holdfast-logs, login: "{{ __logs_login }}"}
   - {secret: logs/reader, user: holdfast-logs-reader, login: "{{ __logs_login }}"}
+  - {secret: logs/jaeger, user: holdfast-logs-jaeger, login: "{{ __logs_login }}"}
   - {secret: logs/keeper, user: holdfast-logs-keeper, login: "{{ __logs_login }}"}
 __logs_keeper: "{{ lookup('holdfast.platform.credentials', __logs_logins) | last }}"
 __logs_keeper_settings:
