@@ -24,7 +24,9 @@ from tests.chaos.services.postgresql import PostgreSQL
 from tests.chaos.services.rabbitmq import RabbitMQ
 from tests.chaos.services.redis import Redis
 from tests.lab.running import ROOT, RunningLab, running
+from tests.logs import Logs
 from tests.runs import assert_succeeded, assert_unchanged
+from tests.waiting import eventually
 
 #: The release that deploys each site.
 RELEASES = {"lab": "f6f0da5", "full": "ff3bdb2"}
@@ -90,6 +92,26 @@ def write(lab: RunningLab, value: str) -> None:
         assert RabbitMQ(lab).api(MEMBERS[0], "/exchanges/app/amq.default/publish", "POST", message)["routed"]
 
 
+def write_logs(lab: RunningLab, stage: str) -> None:
+    """Write one line to a member's journal, and one to a log file. The text is no argument, which sudo would log."""
+    lab.run(MEMBERS[1], "logger", f"takeover journal {stage}\n")
+    lab.run(MEMBERS[1], "cat >> /var/log/elasticsearch/takeover_server.json", f"takeover file {stage}\n")
+
+
+def leave_logs(lab: RunningLab) -> None:
+    """Leave the release's collector stopped, with lines that it has delivered, queued and not yet read."""
+    host, queue = MEMBERS[1], "/var/lib/holdfast/collector/exporter_elasticsearch__logs"
+    write_logs(lab, "delivered")
+    for source in ("journal", "file"):
+        Logs(lab).wait_for_record(f"takeover {source} delivered")
+    with Logs(lab).disconnected(host):
+        write_logs(lab, "queued")
+        found = f"grep -aoE 'takeover [a-z]+ queued' {queue} | sort -u | wc -l"
+        eventually(lambda: int(lab.run(host, found)) == 2, 30, "both lines are queued")
+        lab.run(host, "systemctl stop holdfast-collector")
+    write_logs(lab, "unread")
+
+
 def deploy(lab: RunningLab) -> None:
     """Deploy with the release. `released` is written before the backup, and `later` after it."""
     with tempfile.TemporaryDirectory() as directory:
@@ -100,6 +122,8 @@ def deploy(lab: RunningLab) -> None:
         make(lab, directory, "backup")
     backup_time = datetime.now(UTC).isoformat(sep=" ", timespec="seconds")
     write(lab, "later")
+    if lab.site == "full":
+        leave_logs(lab)
     state = {"backup_time": backup_time, "start_times": start_times(lab)}
     state_file(lab).write_text(json.dumps(state), encoding="utf-8")
 

@@ -14,8 +14,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from molecule.logs.conftest import Logs
 from tests.integration.conftest import ROOT
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 from tests.waiting import eventually
 

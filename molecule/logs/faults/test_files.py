@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import secrets
 
-from molecule.logs.conftest import Logs
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 
 #: Log directories by service name.

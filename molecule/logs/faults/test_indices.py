@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from datetime import UTC, datetime, timedelta
 
-from molecule.logs.conftest import Logs
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 
 KEEPER = "/etc/holdfast/logs/keeper.json"

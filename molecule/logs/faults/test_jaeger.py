@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from molecule.logs.conftest import Logs
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 
 DROP_IN = "/run/systemd/system/holdfast-jaeger.service.d"

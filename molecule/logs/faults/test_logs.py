@@ -12,8 +12,8 @@ from contextlib import contextmanager
 
 import pytest
 
-from molecule.logs.conftest import Logs
 from tests.integration.conftest import ROOT
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
@@ -54,24 +54,35 @@ def generating_logs(logs: Logs, host: str, seconds: int) -> Iterator[None]:
     assert abs(distinct - expected) <= expected * 0.01  # the cardinality is approximate
 
 
-@pytest.mark.full
 def test_no_record_is_lost_or_duplicated_during_a_backend_outage(logs: Logs) -> None:
     with generating_logs(logs, logs.hosts[0], 40):
         time.sleep(3)
         for host in logs.members:
             logs.lab.run(host, "systemctl stop elasticsearch", timeout=120)
-        time.sleep(15)
+        traces = [logs.send_span(host) for host in logs.hosts]
+        time.sleep(35)  # longer than any timeout of the collector
         for host in logs.members:
             logs.lab.run(host, "systemctl start elasticsearch", timeout=300)
     eventually(lambda: not logs.sync_problem(), 240, "the cluster is healthy")
+    eventually(lambda: all(map(logs.spans, traces)), 90, "the spans from the outage are stored")
 
 
-@pytest.mark.full
+def test_logs_arrive_while_a_member_does_not_respond(logs: Logs) -> None:
+    host = next(host for host in logs.hosts if host not in logs.members)
+    rule = f"type filter hook output priority 0; ip daddr {logs.lab.address(logs.members[0])} tcp dport 9200 drop;"
+    logs.lab.run(host, "nft -f -", f"table inet test_logs {{ chain output {{ {rule} }}; }}\n")
+    try:
+        with generating_logs(logs, host, 10):
+            pass
+    finally:
+        logs.lab.run(host, "nft delete table inet test_logs")
+
+
 def test_a_killed_collector_resumes_at_its_last_position(logs: Logs) -> None:
     host = logs.hosts[0]
     with generating_logs(logs, host, 30):
-        for _ in range(4):
-            time.sleep(5)
+        for _ in range(3):
+            time.sleep(8)  # of which systemd waits five before a restart
             logs.lab.run(host, "systemctl kill -s KILL holdfast-collector")
 
 

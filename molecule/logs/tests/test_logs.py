@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-import json
 import secrets
 
-from molecule.logs.conftest import Logs
+import yaml
+
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 
 
@@ -49,9 +50,9 @@ def test_the_logs_command_searches_elasticsearch(logs: Logs) -> None:
 def test_the_writer_cannot_read_logs(logs: Logs) -> None:
     host = logs.hosts[0]
     mode, login = logs.lab.run(
-        host, "stat -c %a%U /etc/holdfast/collector/login.json; cat /etc/holdfast/collector/login.json"
+        host, "stat -c %a%U /etc/holdfast/collector/secrets.yml; cat /etc/holdfast/collector/secrets.yml"
     ).split("\n", 1)
     assert mode == "600root"
-    user = json.loads(login)
+    user = yaml.safe_load(login)["exporters"]["elasticsearch"]
     status, _ = logs.request(host, logs.members[0], (user["user"], user["password"]), "/holdfast-logs-*/_search")
     assert status == 403

@@ -13,15 +13,9 @@ from functools import partial
 import pytest
 
 from tests.integration.conftest import RunningLab
+from tests.logs import SEND_OTLP
 from tests.metrics import instant_query
 from tests.waiting import eventually
-
-#: Sends its standard input over OTLP, as an SDK would.
-SEND = """python3 -c 'if True:
-    import sys, urllib.request
-    request = ("http://127.0.0.1:4318/v1/metrics", sys.stdin.buffer.read(), {"Content-Type": "application/json"})
-    urllib.request.urlopen(urllib.request.Request(*request), timeout=5)
-'"""
 
 
 def test_application_metrics_reach_prometheus(lab: RunningLab) -> None:
@@ -33,7 +27,7 @@ def test_application_metrics_reach_prometheus(lab: RunningLab) -> None:
     metric = {"name": name, "sum": {"isMonotonic": True, "aggregationTemporality": 2, "dataPoints": [point]}}
     shop = {"attributes": [{"key": "service.name", "value": {"stringValue": "shop"}}]}
     body = {"resourceMetrics": [{"resource": shop, "scopeMetrics": [{"metrics": [metric]}]}]}
-    lab.run(hosts[0], SEND, json.dumps(body))
+    lab.run(hosts[0], f"{SEND_OTLP} metrics", json.dumps(body))
     for server in servers:
         query = f'{name}_total{{exported_job="shop"}}'
         eventually(partial(instant_query, lab, query, server), 40, f"{server} has scraped the metric", pause=2)

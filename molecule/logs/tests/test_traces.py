@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from molecule.logs.conftest import Logs
 from molecule.nginx.conftest import Edge
+from tests.logs import Logs
 from tests.runs import assert_succeeded
 from tests.waiting import eventually
 

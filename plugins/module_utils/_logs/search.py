@@ -113,10 +113,9 @@ def search(client: Client, params: Mapping[str, Any]) -> list[str]:
     """Return the latest matching records, oldest first, plus spans if `request` is the only filter. Raises Failed."""
     records = [hit["_source"] for hit in _search(client, query(params))["hits"]["hits"]]
     if [key for key in _FILTERS if params[key]] == ["request"]:
-        records += [
-            span_to_record(hit["_source"])
-            for hit in _search(client, span_query(params), f"{TRACES}span-")["hits"]["hits"]
-        ]
+        hits = _search(client, span_query(params), f"{TRACES}span-")["hits"]["hits"]
+        # Jaeger stores a span again if a collector has resent it.
+        records += {hit["_source"]["spanID"]: span_to_record(hit["_source"]) for hit in hits}.values()
     records.sort(key=lambda line: str(line["@timestamp"]))
     return [format_record(line) for line in records[-params["last"] :]]
 

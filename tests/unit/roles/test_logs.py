@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.roles import evaluate_in_role, site
 
@@ -33,12 +34,13 @@ def test_collector_parses_units_and_flags_paths_unsafe_for_systemd(tmp_path: Pat
     expressions = {
         "invalid": "{{ __collector_invalid }}",
         "mounts": "{{ __collector_mounts }}",
-        "queue": "{{ __collector_delivery.sending_queue.queue_size }}",
+        "configuration": "etc/holdfast/collector/collector.yml.j2",
         "search": "{{ __collector_search_loki }}",
-        "slow": "{{ __collector_sampling.policies[1].latency.threshold_ms }}",
     }
-    rendered = evaluate_in_role(tmp_path, "collector", site("loki"), expressions, **role_vars)
+    rendered = evaluate_in_role(tmp_path, "collector", site("loki"), expressions, ansible_managed="", **role_vars)
     assert rendered["invalid"] == invalid
     assert [path for path in rendered["mounts"] if path.startswith("/var")] == ["/var/logs/shop"]
     assert rendered["search"]["members"]["db2"] == "https://10.0.2.11:3100"
-    assert (rendered["queue"], rendered["slow"]) == (2 << 30, 1500)
+    configuration = yaml.safe_load(rendered["configuration"])
+    assert configuration["exporters"]["otlp_grpc/queue"]["sending_queue"]["queue_size"] == 2 << 30
+    assert configuration["processors"]["tail_sampling"]["policies"][1]["latency"]["threshold_ms"] == 1500

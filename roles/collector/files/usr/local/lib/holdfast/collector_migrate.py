@@ -15,7 +15,7 @@ import json
 import os
 import struct
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -111,6 +111,9 @@ def protobuf_fields(data: bytes) -> Iterator[tuple[int, Any]]:
 def offsets(data: bytes) -> bytes:
     """Convert the database of a file receiver."""
     key = b"file_input.knownFiles"
+    value = read_database(data).get(key, b"")
+    if value[:1].isdigit():  # converted by a run that was killed
+        return data
     files = [
         {
             "Fingerprint": {"first_bytes": base64.b64encode(dict(protobuf_fields(fields[1])).get(1, b"")).decode()},
@@ -118,7 +121,7 @@ def offsets(data: bytes) -> bytes:
             "RecordNum": fields.get(3, 0),
             "FileAttributes": json.loads(fields.get(4, b"{}")),
         }
-        for fields in (dict(protobuf_fields(file)) for _, file in protobuf_fields(read_database(data).get(key, b"")))
+        for fields in (dict(protobuf_fields(file)) for _, file in protobuf_fields(value))
     ]
     return database(key, "".join(f"{json.dumps(item)}\n" for item in (len(files), *files)).encode())
 
@@ -128,27 +131,36 @@ def cursor(data: bytes) -> bytes:
     return read_database(data).get(b"journald.cursor", b"")
 
 
+def convert(source: Path, target: Path, conversion: Callable[[bytes], bytes]) -> None:
+    """Replace the target atomically with the converted source."""
+    try:
+        content = conversion(source.read_bytes())
+    except (ValueError, LookupError, struct.error) as error:
+        print(f"{source} is unreadable, so its logs are read from the beginning: {error!r}", file=sys.stderr)
+        content = b""
+    staging = target.with_name("converted")
+    with staging.open("wb") as file:
+        file.write(content)
+        file.flush()
+        os.fsync(file.fileno())
+    staging.replace(target)
+
+
 def migrate(directory: Path) -> None:
-    """Convert whatever is left of the old state."""
+    """Convert the old state, if there is any. The journal receiver's database marks it, and is deleted last."""
+    journal = directory / "receiver_journald_"
+    if not journal.exists():
+        return
     # A site that changed its backend has two log queues. The newer one was in use.
     queues = [directory / name for name in QUEUES if (directory / name).exists()]
     for old in sorted(queues, key=lambda path: -path.stat().st_mtime):
         if not (directory / QUEUES[old.name]).exists():
             old.rename(directory / QUEUES[old.name])
-    positions = [(old, old.name.replace("file_log", "filelog", 1), offsets) for old in directory.glob("receiver_file_log_*")]
-    positions += [(old, "migrated-cursor", cursor) for old in directory.glob("receiver_journald_")]
-    for old, name, convert in positions:
-        try:
-            content = convert(old.read_bytes())
-        except (ValueError, LookupError, struct.error) as error:
-            print(f"{old} is unreadable, so its source is read from the beginning: {error!r}", file=sys.stderr)
-        else:
-            with (directory / name).open("wb") as file:
-                file.write(content)
-                file.flush()
-                os.fsync(file.fileno())
-        old.unlink()
+    for path in sorted(directory.glob("receiver_filelog_*")):
+        convert(path, path, offsets)
+    convert(journal, directory / "migrated-cursor", cursor)
     (directory / "metrics/collector.prom").unlink(missing_ok=True)
+    journal.unlink()
 
 
 if __name__ == "__main__":
