@@ -69,11 +69,11 @@ def export(commit: str, directory: str) -> None:
     subprocess.run(["tar", "-x"], cwd=directory, input=packed, check=True)
 
 
-def make(lab: RunningLab, directory: str, target: str) -> None:
+def make(lab: RunningLab, directory: str, target: str, *variables: str) -> None:
     """Run a target of the release, without this run's settings. Exits with its output if it fails."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_", "MAKE"))}
     done = subprocess.run(
-        ["make", target, f"LAB={lab.name}", f"SITE={lab.site}"],
+        ["make", target, f"LAB={lab.name}", f"SITE={lab.site}", *variables],
         cwd=directory, env=kept | {"HOLDFAST_LAB_HOME": str(lab.home)}, capture_output=True, text=True, check=False,
     )  # fmt: skip
     if done.returncode:
@@ -117,6 +117,8 @@ def deploy(lab: RunningLab) -> None:
     with tempfile.TemporaryDirectory() as directory:
         export(RELEASES[lab.site], directory)
         shutil.copytree(Path(directory, "inventories", lab.site), released_inventory(lab))
+        if lab.site == "full":  # only the release has the sources of its collector
+            make(lab, directory, "mirror", "NAMES=collector", "ARGS=")
         make(lab, directory, "site")
         write(lab, "released")
         make(lab, directory, "backup")

@@ -34,6 +34,8 @@ SITE_LOCK = Path("files/mirror") / LOCK.name
 ARCHITECTURES = ("amd64", "arm64")
 # Changing one of these numbers invalidates the existing mirror entries.
 FORMATS = {"build": 1, "install": 1, "files": 3}
+REMOVED_PACKAGES = frozenset({"./programs/collector"})
+"""Source directories of earlier releases, which copies of their lock files still name."""
 
 
 @dataclass(frozen=True)
@@ -280,6 +282,9 @@ def load(file: Path | str | None = None, *, require_pins: bool = True) -> Lock:
     document = rename_keys(read_document(path), LOCK_KEYS)
     problems = schema_problems(document, "artifacts", path.name)
     if not problems:
+        shipped = {} if path == LOCK else read(LOCK)["artifacts"]
+        entries = {name: _inherit(entry, shipped.get(name)) for name, entry in document["artifacts"].items()}
+        document = {**document, "artifacts": entries}
         problems = [
             problem
             for name, entry in document["artifacts"].items()
@@ -300,6 +305,15 @@ def load(file: Path | str | None = None, *, require_pins: bool = True) -> Lock:
     if problems:
         raise InvalidError(problems)
     return Lock(path.name, document["go"], artifacts)
+
+
+def _inherit(entry: Mapping[str, Any], shipped: Mapping[str, Any] | None) -> Mapping[str, Any]:
+    """Bring a site's entry up to date with the collection's, of which it may be an older copy."""
+    if shipped is None:
+        return entry
+    if REMOVED_PACKAGES.intersection(entry.get("build", {}).get("binaries", {}).values()):
+        return shipped
+    return entry
 
 
 def _validate(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:

@@ -166,11 +166,10 @@ def test_packages_are_installed_early_only_where_no_role_could_refuse(
     assert json.loads((tmp_path / "packages").read_text(encoding="utf-8")) == {**expected, "minimum": []}
 
 
-def test_remedy_for_a_binary_without_a_release_is_a_build(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_remedy_for_missing_binaries_is_a_download(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "binaries: [collector, jaeger]\n")
     refused = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", "mirror_directory=/nonexistent").stdout
-    assert "install Go and run `holdfast mirror collector --from build`" in refused
-    assert "populate the mirror: `holdfast mirror jaeger`" in refused
+    assert "populate the mirror: `holdfast mirror collector,jaeger`" in refused
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -135,3 +136,28 @@ def test_edit_replaces_every_occurrence_literally() -> None:
 def test_edit_that_no_longer_matches_is_rejected() -> None:
     with pytest.raises(Failed, match=r"main\.go: does not contain `d`, which is listed in `edit`"):
         go.apply_edits("a; b", {"a": "c", "d": "e"}, "main.go")
+
+
+def test_collector_manifest_lists_each_component_under_its_kind() -> None:
+    _, artifact = recipe("etcd")
+    modules = {
+        go.COLLECTOR_BUILDER: "v{version}",
+        "a.org/receiver/otlpreceiver": "v{version}",
+        "b.org/extension/storage/filestorage": "v{major}.{minor}.0",
+    }
+    assert json.loads(go.collector_manifest(lock.Build({}, modules, {}, {}, [], {}, {}, {}), artifact, "agent")) == {
+        "dist": {"name": "agent", "version": "3.6.8", "output_path": "agent"},
+        "receivers": [{"gomod": "a.org/receiver/otlpreceiver v3.6.8"}],
+        "extensions": [{"gomod": "b.org/extension/storage/filestorage v3.6.0"}],
+        "processors": [],
+        "exporters": [],
+        "connectors": [],
+    }
+
+
+def test_every_module_of_the_collector_is_in_its_manifest_once() -> None:
+    build, artifact = recipe("collector")
+    manifest = json.loads(go.collector_manifest(build, artifact, "agent"))
+    del manifest["dist"]
+    listed = [component["gomod"].split()[0] for components in manifest.values() for component in components]
+    assert sorted([*listed, go.COLLECTOR_BUILDER]) == sorted(build.modules)

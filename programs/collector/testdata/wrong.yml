@@ -1,4 +1,0 @@
----
-exporters:
-  elasticsearch:
-    index: LOGS
