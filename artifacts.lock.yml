@@ -267,9 +267,11 @@ artifacts:
         github.com/open-telemetry/opentelemetry-collector-contrib/exporter/prometheusexporter: v{major}.{minor}.0
         github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage: v{major}.{minor}.0
 
-  # Licensed under MPL 2.0, as are the 1.15 and 1.16 releases of 2023. To use a newer version, set it in your own lock file.
+  # Licensed under MPL 2.0. From 1.15, a build needs the modules envoyextensions and troubleshoot, which the lab cannot use.
   consul:
     version: 1.14.11
+    variable: consul_version
+    minimum: 1.14.0
     install: [consul]
     release:
       url: https://releases.hashicorp.com/consul/{version}/consul_{version}_linux_{architecture}.zip
@@ -285,11 +287,14 @@ artifacts:
   # This checksum file lists the archives. The one that is named after an archive lists that archive's contents instead.
   jaeger:
     version: 2.12.0
+    variable: jaeger_version
+    minimum: 2.12.0
     install: [jaeger]
     release:
-      url: https://github.com/jaegertracing/jaeger/releases/download/v1.75.0/jaeger-{version}-linux-{architecture}.tar.gz
-      checksum: https://github.com/jaegertracing/jaeger/releases/download/v1.75.0/jaeger-{version}.sha256sum.txt
+      url: https://github.com/jaegertracing/jaeger/releases/download/{tag}/jaeger-{version}-linux-{architecture}.tar.gz
+      checksum: https://github.com/jaegertracing/jaeger/releases/download/{tag}/jaeger-{version}.sha256sum.txt
       member: jaeger-{version}-linux-{architecture}/jaeger
+      tags: {2.12.0: v1.75.0, 2.13.0: v1.76.0}
     build:
       binaries:
         jaeger: github.com/jaegertracing/jaeger/cmd/jaeger

@@ -28,6 +28,7 @@ go: 1.26.8
 artifacts:
   demo:
     version: {version}    # see the release notes first
+    variable: demo_version
     install: [demo]
     release:
       url: https://{address}/v{{version}}/{{architecture}}/demo.tgz

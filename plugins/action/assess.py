@@ -16,6 +16,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss, unconfirmed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import (
     binaries,
     desired_state,
@@ -89,13 +90,14 @@ class ActionModule(ActionBase):
                 return dict(response)
             return {"changed": False, "rows": [asdict(findings.unreachable(str(response.get("msg", response))))]}
         result = {"changed": False, "known": response["known"], "name": response["name"]}
-        mirror_settings = [inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock")]
-        mismatched = binaries.mismatched(services, *mirror_settings)
+        directory, file = (inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock"))
+        chosen = site_versions.chooser(variables, self._templar)
+        mismatched = binaries.mismatched(services, directory, file, chosen=chosen)
         if "seen" not in response:
             return {**result, "rows": [asdict(row) for row in mismatched]}
         rows = findings.evaluate(site.without(response["known"]), response["seen"], started, finished)
         machine = response["seen"]["system"]["machine"]
-        rows += mismatched or binaries.missing(services, response["known"], machine, *mirror_settings)
+        rows += mismatched or binaries.missing(services, response["known"], machine, directory, file, chosen=chosen)
         result |= {"rows": [asdict(row) for row in rows], "seen": response["seen"]}
         if bootstrap:
             result["packages"] = packages.combined_packages(

@@ -16,6 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._artifact import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
@@ -46,7 +47,8 @@ class ActionModule(ActionBase):
             self._display.display(f"[{time.monotonic() - started:6.1f} s] {text}")
 
         try:
-            lock = artifact_lock.load(params["lock"])
+            chosen = site_versions.chooser(task_vars, self._templar, all_hosts=True)
+            lock = artifact_lock.load(params["lock"], chosen=chosen)
             names = [name for name in params["names"] if name]
             artifacts = lock.select(names)
             architecture = params["architecture"] or elf.KERNEL[platform.machine()]

@@ -12,7 +12,7 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, pin_file, pins
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, pin_file, pins, site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 ARGUMENTS = {
@@ -34,9 +34,10 @@ class ActionModule(ActionBase):
         _, params = self.validate_argument_spec(ARGUMENTS)
         path = _site_lock(params["lock"], task_vars or {})
         architectures = [params["architecture"]] if params["architecture"] else lock.ARCHITECTURES
+        chosen = site_versions.chooser(task_vars, self._templar, all_hosts=True)
         try:
             before = pin_file.read_text(path)
-            new = pins.find_new(_select(path, [name for name in params["names"] if name]), architectures)
+            new = pins.find_new(_select(path, [name for name in params["names"] if name], chosen), architectures)
             after = pin_file.with_pins(before, new, str(path))
             diff = {"before": before if path.exists() else "", "after": after, "after_header": str(path)}
             if new and not self._task.check_mode:
@@ -64,9 +65,9 @@ def _site_lock(named: str | None, variables: Mapping[str, Any]) -> Path:
     return Path(variables["site_directory"]) / lock.SITE_LOCK
 
 
-def _select(path: Path, names: list[str]) -> list[lock.Artifact]:
+def _select(path: Path, names: list[str], chosen: lock.Chooser) -> list[lock.Artifact]:
     """Return the named artifacts, or all that have a release. Raises InvalidError."""
-    artifacts = lock.load(path if path.exists() else None, require_pins=False).select(names)
+    artifacts = lock.load(path if path.exists() else None, require_pins=False, chosen=chosen).select(names)
     if names and (problems := [problem for artifact in artifacts if (problem := artifact.lacks("release"))]):
         raise InvalidError(problems)
     return [artifact for artifact in artifacts if not artifact.lacks("release")]

@@ -12,6 +12,7 @@ version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the site's lock file, or the collection's C(artifacts.lock.yml) if the site has none.
+  - If the entry names an inventory variable and the site sets it, returns that version instead.
 options:
   _terms:
     description: Artifact names.
@@ -51,6 +52,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
@@ -61,7 +63,7 @@ class LookupModule(LookupBase):
         """Return the versions."""
         self.set_options(var_options=variables, direct=kwargs)
         try:
-            lock = artifact_lock.load(self.get_option("lock"))
+            lock = artifact_lock.load(self.get_option("lock"), chosen=site_versions.chooser(variables, self._templar))
             return [artifact.version for artifact in lock.select(map(str, terms))]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

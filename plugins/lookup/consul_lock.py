@@ -11,8 +11,8 @@ short_description: Get the path of a lock file that pins a given Consul version
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - A new member needs the version that its cluster runs, even if the site's lock file already pins the next one.
-  - Returns the site's lock file if it pins that version. Otherwise searches the mirror for that version, as the site's
+  - A new member needs the version that its cluster runs, even if the site already selects the next one.
+  - Returns the site's lock file if the site selects that version. Otherwise searches the mirror for it, as the site's
     or the collection's lock file would have downloaded it, and returns a temporary lock file.
 options:
   _terms:
@@ -57,7 +57,7 @@ from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror, site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
@@ -71,20 +71,21 @@ class LookupModule(LookupBase):
             Path(self.get_option("lock") or lock.LOCK),
             mirror.resolve_directory(self.get_option("directory")),
         )
+        chosen = site_versions.chooser(variables, self._templar)
         try:
-            return [str(lock_file_for(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP)))]
+            return [str(lock_file_for(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP), chosen))]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
 
 
-def lock_file_for(version: str, site: Path, directory: Path, scratch: Path) -> Path:
+def lock_file_for(version: str, site: Path, directory: Path, scratch: Path, chosen: lock.Chooser | None = None) -> Path:
     """Return a lock file for the version. Raises AnsibleError if the site does not pin it and the mirror lacks it."""
-    (locked,) = lock.load(site).select(["consul"])
+    (locked,) = lock.load(site, chosen=chosen).select(["consul"])
     if locked.version == version:
         return site
     for source in (site, lock.LOCK):
         document = lock.read_document(source)
-        document["artifacts"] = {"consul": {**document["artifacts"]["consul"], "version": version}}
+        document["artifacts"] = {"consul": {**document["artifacts"]["consul"], "version": version, "variable": None}}
         document["pins"] = {} if locked.pins is None else {"consul": locked.pins}
         with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=scratch, suffix=".yml", delete=False) as file:
             json.dump(document, file)
@@ -93,6 +94,7 @@ def lock_file_for(version: str, site: Path, directory: Path, scratch: Path) -> P
             return Path(file.name)
     verified = "" if locked.pins is None else " that matches pins.consul"
     raise AnsibleError(
-        f"this host needs Consul {version}, which the cluster runs, but {site} pins {locked.version} and the mirror "
-        f"has no {version}{verified}. Pin {version} in the lock file, populate the mirror and rerun. Upgrade afterward"
+        f"this host needs Consul {version}, which the cluster runs, but the site selects {locked.version} and the "
+        f"mirror has no {version}{verified}. Set consul_version to {version}, fill the mirror and rerun. "
+        "Upgrade afterward"
     )

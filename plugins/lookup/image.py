@@ -49,6 +49,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
@@ -59,7 +60,7 @@ class LookupModule(LookupBase):
         """Return the references."""
         self.set_options(var_options=variables, direct=kwargs)
         try:
-            lock = artifact_lock.load(self.get_option("lock"))
+            lock = artifact_lock.load(self.get_option("lock"), chosen=site_versions.chooser(variables, self._templar))
             return [image.reference for _, image in lock.images(map(str, terms))]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

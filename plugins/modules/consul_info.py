@@ -13,7 +13,7 @@ author:
   - Holdfast founders (@holdfast)
 description:
   - A host with data keeps its version. A new member gets the version that the servers run, and the first members of a
-    cluster get the version in the lock file.
+    cluster get the site's version.
   - With O(upgrade=true), fails if the upgrade would downgrade servers, advance more than two release series, or make
     agents newer than the servers.
 attributes:
@@ -38,7 +38,7 @@ options:
     choices: [server, agent]
     required: true
   version:
-    description: The version in the lock file.
+    description: The site's version.
     type: str
     required: true
   upgrade:

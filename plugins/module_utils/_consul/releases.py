@@ -54,7 +54,7 @@ def running(urls: Mapping[str, str], ca: str) -> list[Member]:
 
 
 def for_new_member(locked: str, members: Sequence[Member], *, server: bool) -> str:
-    """Return the version of the cluster, or that of the lock file if there is no cluster.
+    """Return the version of the cluster, or the site's choice if there is no cluster.
 
     During an upgrade, a server gets the newest version in use, and an agent the oldest.
     """
@@ -72,21 +72,21 @@ def server_refusals(target: str, members: Sequence[Member]) -> list[str]:
     newest = max(servers, key=lambda member: parse(member.version))
     if parse(newest.version) > parse(target):
         return [
-            f"{newest.name} runs Consul {newest.version} and the lock file pins {target}: Consul does not support "
-            f"downgrades. Pin {newest.version} or a newer version in the lock file"
+            f"{newest.name} runs Consul {newest.version} and the site selects {target}: Consul does not support "
+            f"downgrades. Set consul_version to {newest.version} or newer"
         ]
     oldest = min(servers, key=lambda member: parse(member.version))
     limit = _series(oldest.version) + MAX_SERIES_STEP
     if _series(target) > limit:
         return [
-            f"{oldest.name} runs Consul {oldest.version} and the lock file pins {target}: an upgrade may advance "
+            f"{oldest.name} runs Consul {oldest.version} and the site selects {target}: an upgrade may advance "
             f"{MAX_SERIES_STEP} release series at most. Upgrade servers and agents to {_name(limit)} first"
         ]
     behind = sorted(member.name for member in members if _series(target) - _series(member.version) > MAX_SERIES_STEP)
     if behind:
         return [
             f"the agents on {', '.join(behind)} would be more than {MAX_SERIES_STEP} release series "
-            f"behind Consul {target}. Pin {oldest.version} in the lock file and upgrade consul_agent first"
+            f"behind Consul {target}. Set consul_version to {oldest.version} and upgrade consul_agent first"
         ]
     return []
 

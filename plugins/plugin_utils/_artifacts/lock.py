@@ -10,13 +10,15 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import string
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import LOCK_KEYS
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
@@ -36,6 +38,9 @@ ARCHITECTURES = ("amd64", "arm64")
 FORMATS = {"build": 1, "install": 1, "files": 3}
 REMOVED_PACKAGES = frozenset({"./programs/collector"})
 """Source directories of earlier releases, which copies of their lock files still name."""
+DEFAULT_TAG = "v{version}"
+Chooser = Callable[[str, str], str]
+"""Given an artifact and its inventory variable, returns the version that the site chose, or an empty string."""
 
 
 @dataclass(frozen=True)
@@ -272,10 +277,11 @@ def read_document(path: Path) -> dict[str, Any]:
     return {**read(LOCK), **document} if document.keys() == {"pins"} else document
 
 
-def load(file: Path | str | None = None, *, require_pins: bool = True) -> Lock:
+def load(file: Path | str | None = None, *, require_pins: bool = True, chosen: Chooser | None = None) -> Lock:
     """Load a lock file, by default the collection's.
 
     require_pins: reject a pinned artifact whose pins cover its version on no architecture.
+    chosen: the site's versions. Plugins always pass this, because a site's pins may cover only those versions.
     :raises InvalidError: with all validation errors.
     """
     path = Path(file or LOCK)
@@ -284,7 +290,7 @@ def load(file: Path | str | None = None, *, require_pins: bool = True) -> Lock:
     if not problems:
         shipped = {} if path == LOCK else read(LOCK)["artifacts"]
         entries = {name: _inherit(entry, shipped.get(name)) for name, entry in document["artifacts"].items()}
-        document = {**document, "artifacts": entries}
+        document = {**document, "artifacts": {name: _resolve(name, entry, chosen) for name, entry in entries.items()}}
         problems = [
             problem
             for name, entry in document["artifacts"].items()
@@ -313,7 +319,45 @@ def _inherit(entry: Mapping[str, Any], shipped: Mapping[str, Any] | None) -> Map
         return entry
     if REMOVED_PACKAGES.intersection(entry.get("build", {}).get("binaries", {}).values()):
         return shipped
-    return entry
+    updated = {key: shipped[key] for key in ("variable", "minimum") if key in shipped} | dict(entry)
+    release = shipped.get("release", {})
+    if entry.get("release") in [_with_tag(release, tag) for tag in (DEFAULT_TAG, *release.get("tags", {}).values())]:
+        updated["release"] = release
+    return updated
+
+
+def _resolve(name: str, entry: Mapping[str, Any], chosen: Chooser | None) -> dict[str, Any]:
+    """Return an entry at the site's version, with that version's release tag. Raises InvalidError."""
+    resolved = dict(entry)
+    version = chosen(name, entry["variable"]) if chosen and entry.get("variable") else ""
+    if version not in ("", entry["version"]):
+        if refusal := _refuse_version(name, entry, version):
+            raise InvalidError([Problem("inventory", entry["variable"], version, *refusal)])
+        resolved["version"] = version
+        resolved.pop("build", None)  # a recipe's modules, patches and checksums fit only its own version
+    if release := entry.get("release"):
+        resolved["release"] = _with_tag(release, release.get("tags", {}).get(resolved["version"], DEFAULT_TAG))
+    return resolved
+
+
+def _refuse_version(name: str, entry: Mapping[str, Any], version: str) -> tuple[str, str] | None:
+    """Return the reason and the fix if a site cannot choose this version."""
+    if not re.fullmatch(r"[0-9]+\.[0-9]+\.[0-9]+", version):
+        return "is not an exact version", f"use three numbers, such as {entry['version']}"
+    if "minimum" in entry and parse(version) < parse(entry["minimum"]):
+        return "is too old", f"use {entry['minimum']} or newer"
+    if "release" not in entry:
+        return "cannot be downloaded", f"set artifacts.{name}.release in the lock file"
+    return None
+
+
+def _with_tag(release: Mapping[str, Any], tag: str) -> dict[str, Any]:
+    """Replace {tag} and drop `tags`, so that the tags of other versions do not affect a mirror's keys."""
+    return {
+        key: value.replace("{tag}", tag) if isinstance(value, str) else value
+        for key, value in release.items()
+        if key != "tags"
+    }
 
 
 def _validate(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem]:

@@ -16,6 +16,7 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 ARGUMENTS: Mapping[str, Any] = {
@@ -52,7 +53,7 @@ class MirrorAction(ActionBase):  # type: ignore[misc]
             raise AnsibleActionFail(f"url ({url}): must start with http:// or https://")
         mirror = artifacts_mirror.resolve_directory(params["directory"])
         try:
-            lock = artifact_lock.load(params["lock"])
+            lock = artifact_lock.load(params["lock"], chosen=site_versions.chooser(task_vars, self._templar))
             arguments, payload, files = self.build_payload(params, lock, mirror, url)
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error

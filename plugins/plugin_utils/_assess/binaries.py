@@ -15,13 +15,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
 
 
-def mismatched(services: Sequence[Service], directory: str, file: str) -> list[Row]:
-    """Report an invalid site lock file, and the binaries of new or managed services that do not match their pins."""
+def mismatched(services: Sequence[Service], directory: str, file: str, chosen: lock.Chooser | None = None) -> list[Row]:
+    """Report an invalid lock file or version, and the binaries of any service that do not match their pins."""
     required = sorted({program for service in services for program in service.binaries})
-    if not file or not required:
+    if not required:
         return []
     try:
-        artifacts = lock.load(file).artifacts
+        artifacts = lock.load(file, chosen=chosen).artifacts
     except InvalidError as error:
         return [_row(problem) for problem in error.problems]
     place = mirror.resolve_directory(directory)
@@ -34,7 +34,13 @@ def _row(problem: Problem) -> Row:
 
 
 def missing(
-    services: Sequence[Service], known: Container[str], machine: str, directory: str, file: str
+    services: Sequence[Service],
+    known: Container[str],
+    machine: str,
+    directory: str,
+    file: str,
+    *,
+    chosen: lock.Chooser | None = None,
 ) -> Iterator[Row]:
     """Report the binaries that the mirror lacks for a host's new services. Managed services already have theirs.
 
@@ -53,7 +59,7 @@ def missing(
     except Failed as error:
         yield Row("in the way", str(error), stops=True)
         return
-    artifacts = lock.load(file).select(required)
+    artifacts = lock.load(file, chosen=chosen).select(required)
     if unpinned := [problem for artifact in artifacts if (problem := artifact.missing_pin(architecture))]:
         yield from map(_row, unpinned)
         return

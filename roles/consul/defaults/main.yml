@@ -29,6 +29,9 @@ consul_peering_port: "{{ lookup('holdfast.platform.port', 'consul', 'peering') }
 
 # Binary source
 # -------------
+# Exact version for servers and agents, such as 1.16.3. If empty, the lock file decides. A running cluster keeps its version until an upgrade.
+consul_version: ""
+
 # URL of a web server that serves the mirror directory. If empty, the controller uploads the binary.
 consul_mirror_url: ""
 

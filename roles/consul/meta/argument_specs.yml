@@ -36,6 +36,12 @@ argument_specs:
         description: Port for cluster peering connections from other sites.
         type: int
         default: 8503
+      consul_version:
+        description: Exact version for servers and agents, such as 1.16.3. If empty, the lock file decides. A running cluster
+          keeps its version until an upgrade.
+        type: str
+        default: ''
+        version_added: 0.3.0
       consul_mirror_url:
         description: URL of a web server that serves the mirror directory. If empty, the controller uploads the binary.
         type: str
@@ -218,7 +224,7 @@ argument_specs:
     description: Takes the variables of the entry point main. Safe to rerun.
     options: {}
   upgrade:
-    short_description: Upgrade the Consul servers to the version in the lock file
+    short_description: Upgrade the Consul servers to the site's version
     description: Takes the variables of the entry point main. Takes a backup, then performs a rolling upgrade, the leader
       last.
     options: {}

@@ -1,5 +1,5 @@
 ---
-# Upgrade to the version in the lock file: take a backup, then restart one server at a time, the leader last. A rerun resumes an interrupted upgrade.
+# Upgrade to the site's version: take a backup, then restart one server at a time, the leader last. A rerun resumes an interrupted upgrade.
 - name: Check that the cluster is healthy
   holdfast.platform.consul_health:
     upgrading: true

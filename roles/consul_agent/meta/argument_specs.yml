@@ -100,7 +100,7 @@ argument_specs:
     description: Read-only. Takes the variables of the entry point main.
     options: {}
   upgrade:
-    short_description: Upgrade the Consul agents to the version in the lock file
+    short_description: Upgrade the Consul agents to the site's version
     description: Takes the variables of the entry point main. Upgrade the servers first.
     options: {}
   remove:

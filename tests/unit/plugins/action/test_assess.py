@@ -193,3 +193,10 @@ def test_deployment_is_refused_when_a_pin_does_not_match(
     refused = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", variables, "--check").stdout
     assert f"nothing was changed: {lock}: pins.demo: {cause}" in refused
     assert "Generate the missing secrets" not in refused
+
+
+def test_deployment_is_refused_for_an_invalid_version(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(ROLE, "meta/service.yml", ROLE["meta/service.yml"] + "binaries: [jaeger]\n")
+    refused = run(ROOT / "playbooks/site.yml", 1, "--extra-vars", "jaeger_version=latest", "--check").stdout
+    assert 'jaeger_version ("latest"): is not an exact version' in refused
+    assert "Generate the missing secrets" not in refused

@@ -117,3 +117,18 @@ def test_file_that_deployments_would_not_read_is_not_written(holdfast: Holdfast,
     ):
         code, output = holdfast("pin", *words)
         assert (code, message in output) == (2, True), output
+
+
+def test_chosen_version_is_pinned_and_downloaded(
+    holdfast: Holdfast, site: Path, vendor: Vendor, tmp_path: Path
+) -> None:
+    published = vendor.publish("2.0.0")
+    (site / "group_vars").mkdir()
+    (variables := site / "group_vars/pool_app.yml").write_text("demo_version: 2.0.0", encoding="utf-8")
+    assert "demo_version: is 2.0.0 for app1, but unset for the controller" in holdfast("mirror")[1]
+    variables.rename(site / "group_vars/all.yml")
+    for command in ("pin", "mirror"):
+        code, output = holdfast(command)
+        assert code == 0, output
+    assert yaml.safe_load((site / "files/mirror/artifacts.lock.yml").read_bytes()) == {"pins": {"demo": published}}
+    assert {path.name.split("-")[1] for path in tmp_path.glob("mirror/demo-*")} == {"2.0.0"}

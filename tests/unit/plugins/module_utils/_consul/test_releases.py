@@ -42,7 +42,7 @@ def test_a_new_member_gets_the_version_of_the_servers(servers: str, for_server: 
             "1.14.11 1.16.4",
             "",
             "1.14.11",
-            "server2 runs Consul 1.16.4 and the lock file pins 1.14.11: Consul does not",
+            "server2 runs Consul 1.16.4 and the site selects 1.14.11: Consul does not",
         ),
         ("1.16.4", "1.14.11", "1.18.0", "the agents on agent1 would be more than 2"),
         ("", "", "1.18.0", "no Consul server reports"),

@@ -54,3 +54,9 @@ def test_mirror_keys_are_unchanged(name: str, source: str, keys: str) -> None:
     """Other keys would rebuild every mirror. They may change only with an entry's version or recipe."""
     artifact = lock.load().artifacts[name]
     assert [artifact.key(kind, "amd64", source) for kind in ("build", "install", "files")] == keys.split()
+
+
+@pytest.mark.parametrize("version", ["", "2.13.0", "2.14.1"])
+def test_copy_follows_the_version_variables_and_release_tags(released: Path, version: str) -> None:
+    own, shipped = (lock.load(file, chosen=lambda *_: version) for file in (released, None))
+    assert own.select(["consul", "jaeger", "pause"]) == shipped.select(["consul", "jaeger", "pause"])
