@@ -81,6 +81,16 @@ class Client:
                 return absent
             raise
 
+    def token_refusal(self) -> str:
+        """Return Consul's error if it does not know the token, or an empty string. From 1.15, the status may be 404."""
+        try:
+            self._call("GET", path("acl/token/self"), None, {})
+        except Refused as refusal:
+            if refusal.status == HTTPStatus.NOT_FOUND or ACL_NOT_FOUND in str(refusal):
+                return str(refusal)
+            raise
+        return ""
+
     def health(self) -> dict[str, Any]:
         """Return the autopilot health report. If a server is unhealthy, Consul sends it with an error status."""
         try:

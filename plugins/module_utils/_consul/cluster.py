@@ -9,7 +9,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import client as consul
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Unreachable, path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -109,12 +108,7 @@ def select_token(client: Client, tokens: Sequence[str]) -> str:
     """
     for token in tokens:
         client.token = token
-        try:
-            client.get(path("acl/token/self"))
-        except consul.Refused as refusal:
-            if consul.ACL_NOT_FOUND not in str(refusal):
-                raise
-        else:
+        if not client.token_refusal():
             return token
     client.token = ""
     return ""

@@ -12,12 +12,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.login impo
 def check_token(login: Login, host: str, user: str, password: str) -> None:  # noqa: ARG001 - a token has no user
     """Check that a server accepts the token."""
     with consul.Client([login.url(host)], ca=login.ca, token=password) as client:
-        try:
-            client.get(consul.path("acl/token/self"))
-        except consul.Refused as refusal:
-            if consul.ACL_NOT_FOUND in str(refusal):
-                raise Refused(str(refusal)) from refusal
-            raise
+        if refusal := client.token_refusal():
+            raise Refused(refusal)
 
 
 LOGINS = {"consul": check_token}

@@ -16,6 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
     Unreachable,
     path,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import select_token
 from tests.unit.plugins.conftest import Serve
 
 NO_LEADER = (500, b"No cluster leader")
@@ -76,3 +77,14 @@ def test_health_of_an_unhealthy_cluster_is_read_despite_http_429(serve: Serve, c
     server = serve({"/v1/operator/autopilot/health": (429, b'{"Healthy": false, "Servers": []}')})
     with Client([server.url], ca=str(certificate)) as client:
         assert client.health() == {"Healthy": False, "Servers": []}
+
+
+@pytest.mark.parametrize(
+    ("response", "selected"),
+    [((200, b"{}"), "one"), ((403, b"ACL not found"), ""), ((404, b"Supplied token does not exist"), "")],
+)
+def test_unknown_token_is_recognized_in_every_version(
+    serve: Serve, certificate: Path, response: tuple[int, bytes], selected: str
+) -> None:
+    with Client([serve({"/v1/acl/token/self": response}).url], ca=str(certificate)) as client:
+        assert select_token(client, ["one", "two"]) == selected
