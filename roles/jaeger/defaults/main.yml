@@ -8,5 +8,11 @@ jaeger_elasticsearch_members: "{{ lookup('holdfast.platform.hosts', 'elasticsear
 # Additional settings for Jaeger's Elasticsearch backend, such as {max_span_age: 2160h} for a long trace retention.
 jaeger_elasticsearch_settings: {}
 
+# Exact version, such as 2.14.1. If empty, the lock file decides.
+jaeger_version: ""
+
+# Whether `verify` requires the web UI, which a source build lacks. True except in a lab.
+jaeger_verify_ui: "{{ lab_name is undefined }}"
+
 # Mirror URL for the Jaeger binary. If empty, the controller uploads it.
 jaeger_mirror_url: ""

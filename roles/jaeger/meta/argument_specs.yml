@@ -17,11 +17,26 @@ argument_specs:
           retention.'
         type: dict
         default: {}
+      jaeger_version:
+        description: x
+        type: str
+        version_added: 0.3.0
+        default: ''
+      jaeger_verify_ui:
+        description: x
+        type: bool
+        version_added: 0.3.0
+        default: true
       jaeger_mirror_url:
         description: Mirror URL for the Jaeger binary. If empty, the controller uploads it.
         type: str
         default: ''
   verify:
-    short_description: Check that Jaeger can list the traced services
+    short_description: Check that Jaeger can list the traced services and serves its web UI
     description: Read-only. Takes the variables of the entry point main.
+    options: {}
+  upgrade:
+    short_description: Upgrade Jaeger to the site's version
+    description: Takes the variables of the entry point main. Restarts one member at a time, while all others respond.
+    version_added: 0.3.0
     options: {}

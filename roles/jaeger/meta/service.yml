@@ -18,4 +18,4 @@ probe: {port: web, path: /}
 binaries: [jaeger]
 logs: {units: [holdfast-jaeger.service]}
 units: [holdfast-jaeger.service]
-operations: [main, verify]
+operations: [main, verify, upgrade]
