@@ -1,6 +1,6 @@
 ---
 # Pinned versions of the binaries and images that a site installs and its distribution does not package. docs/artifacts.md
-# documents the keys. `make mirror` builds or downloads the artifacts, and `make mirror-list` lists their sources.
+# documents the keys. `holdfast mirror` downloads each `release`. `go` and `build` are for labs (`make mirror`, tools/source_builds).
 #
 # The checksums under `build` are reproducible on any machine with this Go version. An upstream download is verified against
 # the checksum file that upstream publishes next to it, or against the site's pins (`holdfast pin`).

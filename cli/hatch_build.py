@@ -17,7 +17,7 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 TARGET = "holdfast_cli/collections/ansible_collections/holdfast/platform"
 #: Only here do files count that Git does not track yet. Elsewhere they may be credentials, such as a kubeconfig.
-CODE = ("meta", "playbooks", "plugins", "roles")
+CODE = ("meta", "playbooks", "plugins", "roles", "tools")
 
 
 def collection_files(root: Path) -> list[str]:

@@ -1,6 +1,6 @@
 ---
 # Fills the controller's mirror with the artifacts that hosts install and their distribution does not package. docs/artifacts.md
-#   mirror_source: release (default), or build to use only package proxies    mirror_names: the artifacts (default: all in the lock file)
+#   mirror_source: release (default), or build for a lab    mirror_names: the artifacts (default: all in the lock file)
 #   mirror_state: filled, or listed to only show the source of each artifact    mirror_directory, mirror_lock
 - name: Mirror
   hosts: localhost

@@ -46,7 +46,7 @@ READERS = {
     "artifacts.lock.yml": "plugins/plugin_utils/_artifacts/lock.py",
     "playbooks/parts/": "plugins/plugin_utils/_services/plays.py",
     "plugins/plugin_utils/_site/schemas/": "plugins/plugin_utils/_site/problems.py",
-    "programs/": "plugins/plugin_utils/_artifacts/lock.py",
+    "tools/source_builds/programs/": "plugins/plugin_utils/_artifacts/lock.py",
 }
 COLLECTION = "ansible_collections.holdfast.platform."
 

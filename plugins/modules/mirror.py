@@ -32,7 +32,7 @@ options:
   source:
     description:
       - V(release) downloads binaries from upstream releases. Hosts then pull images from their registries.
-      - V(build) builds binaries and images. Requires Go on the controller, and some images require a Debian controller.
+      - V(build) is for labs, and builds binaries and images. Requires Go, and some images require a Debian controller.
     type: str
     choices: [release, build]
     default: release
@@ -62,9 +62,8 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Build the Kubernetes artifacts using only package proxies
+- name: Download the Kubernetes artifacts
   holdfast.platform.mirror:
-    source: build
     names: [kubernetes, etcd, containerd]
 """
 

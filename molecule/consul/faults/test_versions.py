@@ -18,7 +18,7 @@ import pytest
 import yaml
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import image, lock, mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, lock, mirror
 from molecule.consul.conftest import MEMBERS, WIPE_DATA, Consul
 from tests.runs import assert_succeeded
 from tests.waiting import eventually
@@ -54,8 +54,8 @@ def upgrade(tmp_path: Path) -> Iterator[tuple[str, ...]]:
     directory.mkdir(parents=True)
     binary.write_bytes(built.read_bytes().replace(LOCKED.version.encode(), NEXT.encode()))
     archive = directory / "consul.tar"
-    image.archive({"consul": binary}, archive)
-    record = {"file": archive.name, "sha256": image.sha256(archive), "size": archive.stat().st_size}
+    archives.archive({"consul": binary}, archive)
+    record = {"file": archive.name, "sha256": archives.sha256(archive), "size": archive.stat().st_size}
     (directory / mirror.RECORD).write_text(json.dumps({"archive": record}))
     yield *options, "-e", f"mirror_directory={directory.parent}"
     binary.unlink()

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import image, lock, mirror
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, lock, mirror
 from molecule.logs.conftest import Logs
 from molecule.logs.faults.test_jaeger import downtime
 from tests.runs import assert_succeeded
@@ -32,8 +32,8 @@ def newer(tmp_path: Path) -> Iterator[dict[str, str]]:
     (directory := mirror.Mirror(tmp_path, architecture, "release").directory_for(chosen)).mkdir()
     binary, archive = directory / "jaeger", directory / "jaeger.tar"
     binary.write_bytes((built / "jaeger").read_bytes() + b"\0")
-    image.archive({"jaeger": binary}, archive)
-    record = {"file": archive.name, "sha256": image.sha256(archive), "size": archive.stat().st_size}
+    archives.archive({"jaeger": binary}, archive)
+    record = {"file": archive.name, "sha256": archives.sha256(archive), "size": archive.stat().st_size}
     (directory / mirror.RECORD).write_text(json.dumps({"archive": record}))
     yield {"jaeger_version": NEXT, "mirror_directory": str(tmp_path)}
     shutil.rmtree(directory)

@@ -102,8 +102,8 @@ def require_available(images: Sequence[Image], architecture: str, *, pull: bool)
     if unavailable and not pull:
         raise Failed(
             f"{', '.join(image.reference for image in unavailable)} for {architecture}: the mirror has no archive; "
-            "fill the mirror (`holdfast mirror --from build`, or playbooks/mirror.yml with mirror_source=build), or "
-            "allow hosts to pull images (pull: true)"
+            "allow hosts to pull images with kubernetes_node_pull: true (in your own role, pull: true). In a lab, "
+            "fill the mirror (`make mirror`)"
         )
 
 

@@ -160,10 +160,7 @@ class Artifact:
         """Return why a source cannot provide this artifact, or None if it can. Released images need no download."""
         key = f"artifacts.{self.name}"
         if source == "release" and self.install and not self.release:
-            fix = (
-                f"install Go and run `holdfast mirror {self.name} --from build`, or playbooks/mirror.yml with "
-                f"mirror_names={self.name} and mirror_source=build"
-            )
+            fix = f"set {key}.release to the URLs of a download and its checksum"
             return Problem(self.file, key, None, "has no release to download", fix)
         if source == "build" and not self.build:
             return Problem(self.file, key, None, "has no build recipe", f"download it: `holdfast mirror {self.name}`")
@@ -207,16 +204,16 @@ class Artifact:
     def _build_inputs(self) -> dict[str, Any]:
         """Return the inputs of a build, which exclude the expected checksum."""
         build = self.recipe()
-        files = [
-            file.relative_to(COLLECTION)
+        files = {
+            package / file.relative_to(local_sources(package)): file
             for package in build.local_packages()
-            for file in sorted((COLLECTION / package).rglob("*"))
+            for file in local_sources(package).rglob("*")
             if file.is_file()
-        ]
+        }
         sources = {
-            str(file): hashlib.sha256((COLLECTION / file).read_bytes()).hexdigest()
-            for file in files
-            if not file.name.endswith("_test.go") and "testdata" not in file.parts  # Go does not compile these in
+            str(name): hashlib.sha256(file.read_bytes()).hexdigest()
+            for name, file in files.items()
+            if not name.name.endswith("_test.go") and "testdata" not in name.parts  # Go does not compile these in
         }
         # Omit an empty `edit` from the key, so that mirrors from releases without that option stay valid.
         recipe = {name: value for name, value in _hashed_fields(build).items() if name != "edit" or value}
@@ -261,6 +258,12 @@ class Lock:
         if problems:
             raise InvalidError(problems)
         return [by_name[name] for name in selected]
+
+
+def local_sources(package: str) -> Path:
+    """Return the directory of a package such as ./programs/pause: in the build tools, or else in the collection."""
+    tool = COLLECTION / "tools/source_builds" / package
+    return tool if tool.is_dir() else COLLECTION / package
 
 
 def file_name(url: str) -> str:
@@ -403,7 +406,7 @@ def _validate_build(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[P
     for program, package in binaries.items():
         key_path = f"{key}.build.binaries.{program}"
         if package.startswith("./"):
-            if not (COLLECTION / package).is_dir():
+            if not local_sources(package).is_dir():
                 yield Problem(file, key_path, package, "no such directory", "use a directory in this collection")
         elif not any(f"{package}/".startswith(f"{module}/") for module in modules):
             yield Problem(

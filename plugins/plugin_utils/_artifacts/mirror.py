@@ -6,6 +6,8 @@
 Each subdirectory `<artifact>-<version>-<architecture>-<key>` holds the files for hosts: one archive of binaries, one
 archive per image, and `record.json`, which describes them. The key changes with the lock file entry. Directories are
 renamed into place once complete, so a killed build leaves nothing behind except in Go's own cache.
+
+Source builds are lab tooling, imported only when one is requested (docs/decisions/0039-source-builds.md).
 """
 
 from __future__ import annotations
@@ -26,25 +28,15 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import debian_tree, go, release
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import image as artifacts_image
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, release
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import ARCHITECTURES, Artifact, Image
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
 
 RECORD = "record.json"
-BASE = "base.tar"
 WORK = ".work"
 #: Files that a build writes next to its binaries.
 PROVENANCE = ("go.mod", "go.sum", RECORD)
 ProgressCallback = Callable[[str], None]
-
-
-@dataclass(frozen=True)
-class Entry:
-    """A mirror subdirectory and its record."""
-
-    directory: Path
-    record: Mapping[str, Any]
 
 
 def resolve_directory(named: str | None = None) -> Path:
@@ -103,7 +95,7 @@ class Mirror:
             started, title = time.monotonic(), f"{artifact.name} {artifact.version}"
             if self.source not in artifact.sources():
                 self.report(f"{title}: upstream publishes only images, which hosts pull")
-            elif self._create_once(self.directory_for(artifact), partial(self._create_archives, artifact)):
+            elif self.create_once(self.directory_for(artifact), partial(self._create_archives, artifact)):
                 self.report(f"{title}: done in {time.monotonic() - started:.1f} s")
             else:
                 self.report(f"{title}: already in the mirror")
@@ -145,7 +137,7 @@ class Mirror:
             for name, version in packages.items():
                 yield f"debian package {name}={version}", "apt's signed indexes"
 
-    def _create_once(self, target: Path, make: Callable[[Path], Mapping[str, Any]]) -> bool:
+    def create_once(self, target: Path, make: Callable[[Path], Mapping[str, Any]]) -> bool:
         """Create a directory unless it exists. Of several concurrent runs, one creates it and the others wait."""
         if _read(target) is not None:
             return False
@@ -183,60 +175,29 @@ class Mirror:
     def _create_archives(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
         """Create an artifact's archives for hosts."""
         binaries = self.directory_for(artifact, "build")
-        self._create_once(binaries, partial(self._create_binaries, artifact))
+        self.create_once(binaries, partial(self._create_binaries, artifact))
         record = {
             "name": artifact.name,
             "version": artifact.version,
             "architecture": self.architecture,
             "source": self.source,
-            **_require_record(binaries),
+            **require_record(binaries),
             "archive": None,
             "images": {},
         }
         if artifact.install:
             archive = staging / f"{artifact.name}.tar"
-            artifacts_image.archive({program: binaries / program for program in artifact.install}, archive)
+            archives.archive({program: binaries / program for program in artifact.install}, archive)
             record["archive"] = {
-                **_file_metadata(archive),
+                **file_metadata(archive),
                 "programs": list(artifact.install),
                 "directory": artifact.directory,
             }
-        for image in artifact.images if self.source == "build" else ():
-            self.report(f"{artifact.name} {artifact.version}: assembling {image.reference}")
-            file = staging / f"{image.name}.image.tar"
-            base = self._base(image.packages) if image.packages else None
-            content = artifacts_image.Content(
-                reference=image.reference,
-                architecture=self.architecture,
-                entrypoint=image.entrypoint,
-                binaries={program: binaries / program for program in image.binaries},
-                links=image.links,
-                base=base.directory / BASE if base else None,
-            )
-            record["images"][image.name] = {
-                "id": artifacts_image.write(file, content),
-                "reference": image.reference,
-                "packages": base.record["packages"] if base else {},
-                **_file_metadata(file),
-            }
+        if self.source == "build":
+            from ansible_collections.holdfast.platform.tools.source_builds import assemble  # noqa: PLC0415
+
+            record["images"] = assemble.images(self, artifact, binaries, staging)
         return record
-
-    def _base(self, packages: Iterable[str]) -> Entry:
-        """Return the root filesystem with these packages, built once and shared by all images that use them."""
-        names, suite = sorted(packages), debian_tree.SUITE
-        key = hashlib.sha256(" ".join([suite, *names]).encode()).hexdigest()[:12]
-        target = self.directory / f"debian-{suite}-{self.architecture}-{key}"
-
-        def make(staging: Path) -> dict[str, Any]:
-            self.report(f"Debian {suite}: downloading {', '.join(names)} with dependencies")
-            work = staging / WORK
-            work.mkdir()
-            versions = debian_tree.make(names, self.architecture, work, staging / BASE)
-            shutil.rmtree(work)
-            return {"packages": versions}
-
-        self._create_once(target, make)
-        return Entry(target, _require_record(target))
 
     def _create_binaries(self, artifact: Artifact, staging: Path) -> dict[str, Any]:
         """Download or build an artifact's binaries, and verify their checksums and architecture."""
@@ -246,12 +207,14 @@ class Mirror:
             self.report(f"{title}: downloading the upstream release")
             release.fetch(artifact, self.architecture, work, staging)
         else:
+            from ansible_collections.holdfast.platform.tools.source_builds import go  # noqa: PLC0415
+
             built = go.check_toolchain(artifact.go)
             self.report(f"{title}: building with {built}")
             go.build(artifact, self.architecture, work, staging)
         shutil.rmtree(work)
         binaries = {
-            file.name: artifacts_image.sha256(file) for file in sorted(staging.iterdir()) if file.name not in PROVENANCE
+            file.name: archives.sha256(file) for file in sorted(staging.iterdir()) if file.name not in PROVENANCE
         }
         for name in binaries:
             actual = elf.architecture(staging / name)
@@ -364,12 +327,14 @@ def _read(directory: Path) -> dict[str, Any] | None:
     return record
 
 
-def _require_record(directory: Path) -> dict[str, Any]:
+def require_record(directory: Path) -> dict[str, Any]:
+    """Return the record of a mirror subdirectory. Raises Failed if it has none."""
     record = _read(directory)
     if record is None:
         raise Failed(f"{directory}: was deleted while in use; rerun the command")
     return record
 
 
-def _file_metadata(file: Path) -> dict[str, Any]:
-    return {"file": file.name, "sha256": artifacts_image.sha256(file), "size": file.stat().st_size}
+def file_metadata(file: Path) -> dict[str, Any]:
+    """Describe an archive for a record."""
+    return {"file": file.name, "sha256": archives.sha256(file), "size": file.stat().st_size}

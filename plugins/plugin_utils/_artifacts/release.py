@@ -76,9 +76,7 @@ def fetch(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
             expected = download.sha256 or published_checksum(download)
             actual = _save(download.url, file)
         except web.RequestError as error:
-            if artifact.lacks("build"):
-                raise
-            advice = "if the URL is unreachable, build the artifact instead (holdfast mirror --from build)"
+            advice = f"check that {artifact.name} {artifact.version} exists, and the controller's network access"
             raise Failed(f"{error}; {advice}") from None
         if actual != expected:
             raise Failed(_mismatch(artifact, architecture, download, actual, expected))

@@ -82,8 +82,5 @@ def missing(
 def _remedy(names: str, source: str, architecture: str) -> str:
     variables = f"mirror_names={names} and mirror_architecture={architecture}"
     if source == "build":
-        return (
-            f"there is no release to download, so install Go and run `holdfast mirror {names} --from build`, or "
-            f"playbooks/mirror.yml with mirror_source=build, {variables}"
-        )
+        return f"there is no release to download: set `release` in the lock file, then run `holdfast mirror {names}`"
     return f"populate the mirror: `holdfast mirror {names}`, or playbooks/mirror.yml with {variables}"

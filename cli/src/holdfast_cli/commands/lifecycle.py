@@ -83,9 +83,9 @@ def remove(options: Options, host: str, service: str | None) -> None:
     perform(options, Operation("remove", {"site_service": service or "all", "remove_host": host}, [effect]))
 
 
-@click.command(cls=SiteCommand, epilog="holdfast mirror\nholdfast mirror etcd,pause --from build")
+@click.command(cls=SiteCommand, epilog="holdfast mirror\nholdfast mirror consul,collector")
 @click.argument("names", required=False)
-@click.option("--from", "source", metavar="release|build", help="Download releases (default), or build from source.")
+@click.option("--from", "source", metavar="release|build", help="Download releases (default), or build for a lab.")
 @click.option("--list", "listing", is_flag=True, help="Only list origin, version and checksum.")
 def mirror(options: Options, names: str | None, source: str | None, listing: bool) -> None:
     """Fetch the binaries that Debian does not package."""

@@ -39,7 +39,7 @@ def mirror(directory: Path, source: dict[str, object], *options: str) -> tuple[i
 @pytest.mark.parametrize(
     ("source", "options", "message"),
     [
-        ({"build": BUILD}, [], "has no release to download; install Go and run `holdfast mirror demo --from build`"),
+        ({"build": BUILD}, [], "has no release to download; set artifacts.demo.release"),
         ({"build": BUILD}, ["--check"], "has no release to download"),
         ({"release": RELEASE}, ["-e", "mirror_source=build"], "has no build recipe; download it"),
     ],
@@ -57,4 +57,4 @@ def test_artifact_without_a_release_is_skipped_with_a_warning_unless_named(tmp_p
     code, output = mirror(tmp_path, {"build": BUILD})
     assert code == 0, output
     assert "skipped demo: " in output
-    assert "`holdfast mirror demo --from build`" in output
+    assert "--from build" not in output

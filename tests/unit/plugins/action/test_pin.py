@@ -46,7 +46,8 @@ def holdfast(tmp_path: Path, site: Path, vendor: Vendor) -> Holdfast:
     shutil.copytree(ROOT / "cli/src/holdfast_cli", tmp_path / "lib/holdfast_cli")
     collection = tmp_path / COLLECTION
     shutil.copytree(ROOT / "plugins", collection / "plugins")
-    for name in ("meta", "playbooks", "programs", "roles"):
+    (collection / "tools/source_builds").mkdir(parents=True)  # without the code, which a real site must not need
+    for name in ("meta", "playbooks", "roles", "tools/source_builds/programs"):
         (collection / name).symlink_to(ROOT / name)
     (collection / "artifacts.lock.yml").write_text(vendor.lock(), encoding="utf-8")
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))}

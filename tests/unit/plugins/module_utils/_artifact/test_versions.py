@@ -19,7 +19,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import versions as artifact
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import image
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives
 
 AMD64, ARM64 = 62, 183
 
@@ -41,7 +41,7 @@ class Site:
             header = b"\x7fELF\x02\x01" + bytes(12) + struct.pack("<H", machine)
             (work / name).write_bytes(header + content.encode())
         archive = self.mirror / f"{version}.tar"
-        image.archive({name: work / name for name in binaries}, archive)
+        archives.archive({name: work / name for name in binaries}, archive)
         digest = hashlib.sha256(archive.read_bytes()).hexdigest()
         self.files[digest] = str(archive)
         offer = {"key": "k", "sha256": digest, "size": archive.stat().st_size, "url": ""}

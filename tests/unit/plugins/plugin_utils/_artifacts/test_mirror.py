@@ -16,11 +16,11 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf as artifact_elf
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import go as artifact_go
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import image as artifacts_image
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.tools.source_builds import go as artifact_go
 
 
 def pinned(checksums: dict[str, str]) -> artifact_lock.Artifact:
@@ -88,7 +88,7 @@ def test_missing_artifact_is_built_once(tmp_path: Path, go: FakeGo) -> None:
     artifact_dir = local_mirror.directory_for(PAUSE)
     image = json.loads((artifact_dir / artifacts_mirror.RECORD).read_text(encoding="utf-8"))["images"]["pause"]
     assert image["reference"] == "registry.k8s.io/pause:3.10.2"
-    assert image["sha256"] == artifacts_image.sha256(artifact_dir / image["file"])
+    assert image["sha256"] == archives.sha256(artifact_dir / image["file"])
 
 
 def test_concurrent_runs_build_an_artifact_once(tmp_path: Path, go: FakeGo) -> None:
@@ -166,9 +166,7 @@ def test_listing_shows_whether_an_image_is_pinned(tmp_path: Path, digest: str, l
 
 def test_artifact_checksum_matches_sha256sum_of_its_binaries(tmp_path: Path) -> None:
     # printf a > a; printf b > b; sha256sum a b | sha256sum
-    checksums = {
-        name: artifacts_image.sha256(path) for name in "ba" if (path := tmp_path / name) and path.write_text(name)
-    }
+    checksums = {name: archives.sha256(path) for name in "ba" if (path := tmp_path / name) and path.write_text(name)}
     assert (
         artifacts_mirror.combined_checksum(checksums)
         == "cb13f400dcb618e400d0f7d54f7cdb330d37a07272cb99a1016cda5830a10556"

@@ -16,8 +16,9 @@ from ansible.errors import AnsibleError
 from ansible_collections.holdfast.platform.plugins.lookup.consul_lock import lock_file_for
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import images, versions
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import go, lock, mirror, pin_file, pins
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror, pin_file, pins
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.tools.source_builds import go
 from tests.vendor_server import Vendor, binary
 
 OTHER = "0" * 64

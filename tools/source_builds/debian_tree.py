@@ -18,7 +18,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.image import create_tar
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.archives import create_tar
 
 SUITE = "trixie"
 """The newest Debian release on hosts. An nft older than the host's crashes on sets that the host's nft created, and

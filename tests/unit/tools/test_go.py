@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import go, lock
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock
+from ansible_collections.holdfast.platform.tools.source_builds import go
 
 LOCK = lock.load()
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Archives of binaries and container images, written without a registry or a container engine.
+"""Container images, written without a registry or a container engine.
 
 The output is reproducible: entries are sorted, owned by root, and timestamped at the Unix epoch. Image archives can be
 read by `docker load` and `ctr images import`, and have one base layer and one layer for the binaries
@@ -17,7 +17,12 @@ import tarfile
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
-from typing import IO
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.archives import (
+    add_binary,
+    create_tar,
+    sha256,
+)
 
 CREATED = "1970-01-01T00:00:00Z"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -35,20 +40,6 @@ class Content:
     binaries: Mapping[str, Path]
     links: Mapping[str, str]
     base: Path | None = None
-
-
-def create_tar(target: Path | IO[bytes]) -> tarfile.TarFile:
-    """Open an archive for writing, always in GNU format."""
-    if isinstance(target, Path):
-        return tarfile.open(target, "w", format=tarfile.GNU_FORMAT)
-    return tarfile.open(fileobj=target, mode="w", format=tarfile.GNU_FORMAT)
-
-
-def archive(binaries: Mapping[str, Path], target: Path) -> None:
-    """Write the archive from which hosts install binaries."""
-    with create_tar(target) as output:
-        for name in sorted(binaries):
-            _add_binary(output, name, binaries[name])
 
 
 def write(target: Path, content: Content) -> str:
@@ -91,7 +82,7 @@ def _write_top_layer(output: tarfile.TarFile, content: Content) -> None:
     for path in sorted(paths):
         target = paths[path]
         if isinstance(target, Path):
-            _add_binary(output, path, target)
+            add_binary(output, path, target)
             continue
         entry = tarfile.TarInfo(path)
         entry.type = tarfile.DIRTYPE if target is None else tarfile.SYMTYPE
@@ -114,20 +105,7 @@ def _config(content: Content, digests: Sequence[str]) -> bytes:
     ).encode()
 
 
-def _add_binary(output: tarfile.TarFile, name: str, path: Path) -> None:
-    entry = tarfile.TarInfo(name)
-    entry.size, entry.mode = path.stat().st_size, 0o755
-    with path.open("rb") as source:
-        output.addfile(entry, source)
-
-
 def _add_bytes(output: tarfile.TarFile, name: str, content: bytes) -> None:
     entry = tarfile.TarInfo(name)
     entry.size, entry.mode = len(content), 0o644
     output.addfile(entry, io.BytesIO(content))
-
-
-def sha256(path: Path) -> str:
-    """Return the SHA-256 checksum of a file."""
-    with path.open("rb") as file:
-        return hashlib.file_digest(file, "sha256").hexdigest()

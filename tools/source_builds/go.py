@@ -19,7 +19,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import COLLECTION, Artifact, Build
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Artifact, Build, local_sources
 
 MIN_VERSION = (1, 21)
 BUILD_TIMEOUT = 4 * 3600.0
@@ -164,7 +164,7 @@ def build(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
         if package == COLLECTOR_BUILDER:
             _generate_collector(artifact, program, work, environ)
         else:
-            shutil.copytree(COLLECTION / package, source)
+            shutil.copytree(local_sources(package), source)
         _run(command(recipe, artifact, ["."], str(output / program)), source, environ)
         _copy_module_files(source, output)
     packages = {program: package for program, package in recipe.binaries.items() if program not in local}

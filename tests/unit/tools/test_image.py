@@ -14,7 +14,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import debian_tree, image
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives
+from ansible_collections.holdfast.platform.tools.source_builds import debian_tree, image
 
 
 def write_binary(directory: Path, name: str, mtime: int = 0) -> Path:
@@ -26,7 +27,7 @@ def write_binary(directory: Path, name: str, mtime: int = 0) -> Path:
 
 def base(directory: Path) -> Path:
     target = directory / "base.tar"
-    with image.create_tar(target) as output:
+    with archives.create_tar(target) as output:
         entry = tarfile.TarInfo("usr")
         entry.type, entry.mode = tarfile.DIRTYPE, 0o755
         output.addfile(entry)
@@ -74,7 +75,7 @@ def test_images_and_archives_are_reproducible(tmp_path: Path) -> None:
         directory.mkdir()
         image_content = content(directory, order=1 if number else -1)
         image.write(directory / "image.tar", image_content)
-        image.archive(
+        archives.archive(
             {name: write_binary(directory, name, mtime=number) for name in image_content.binaries}, directory / "x.tar"
         )
     assert (first / "image.tar").read_bytes() == (second / "image.tar").read_bytes()
