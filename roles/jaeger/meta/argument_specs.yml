@@ -18,12 +18,12 @@ argument_specs:
         type: dict
         default: {}
       jaeger_version:
-        description: x
+        description: Exact version, such as 2.14.1. If empty, the lock file decides.
         type: str
         version_added: 0.3.0
         default: ''
       jaeger_verify_ui:
-        description: x
+        description: Whether `verify` requires the web UI, which a source build lacks. True except in a lab.
         type: bool
         version_added: 0.3.0
         default: true

@@ -43,6 +43,7 @@ class ActionModule(ActionBase):
 def run(directory: Path, operation: str, variables: dict[str, str]) -> tuple[int, str, str]:
     """Return the exit code, the steps that change a member, and the output."""
     role, log = shutil.copytree(ROOT / "roles/jaeger", directory / "roles/jaeger"), directory / "log"
+    shutil.rmtree(role / "meta")
     for kind in ("action_plugins", "library"):
         (directory / kind).mkdir()
     for file in role.glob("tasks/**/*.yml"):
@@ -52,7 +53,9 @@ def run(directory: Path, operation: str, variables: dict[str, str]) -> tuple[int
         file.write_text(re.sub(MODULES, r"fake_\1:", file.read_text()))
     (directory / "site.yml").write_text(json.dumps(site("etcd", "elasticsearch", "logs", "jaeger")))
     task = {"ansible.builtin.include_role": {"name": "jaeger", "tasks_from": operation}}
-    play = {"hosts": "jaeger", "connection": "local", "gather_facts": False, "tasks": [task]}
+    recorded = {"block": [task], "rescue": [{"ansible.builtin.set_fact": {"rescued": True}}]}  # as in recorded.yml
+    tasks = [recorded, {"ansible.builtin.fail": {}, "when": "rescued is defined"}]
+    play = {"hosts": "jaeger", "connection": "local", "gather_facts": False, "tasks": tasks}
     (directory / "play.yml").write_text(json.dumps([play | {"vars": variables | {"log": str(log)}}]))
     result = subprocess.run(
         [Path(sys.executable).with_name("ansible-playbook"), "-i", directory / "site.yml", directory / "play.yml"],

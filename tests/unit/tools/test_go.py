@@ -121,7 +121,7 @@ def test_in_tree_binary_is_built_with_all_its_packages(tmp_path: Path, monkeypat
         directory.mkdir(parents=True)
     for name in ("main.go", "part/part.go", "go.mod"):
         (source / name).write_text(name, encoding="utf-8")
-    monkeypatch.setattr(go, "COLLECTION", tmp_path)
+    monkeypatch.setattr(lock, "COLLECTION", tmp_path)
     seen: list[str] = []
     monkeypatch.setattr(go, "_run", lambda _argv, at, _environ: seen.extend(path.name for path in at.rglob("*.go")))
     build = lock.Build({"demo": "./programs/demo"}, {}, {}, {}, [], {}, {}, {})

@@ -87,7 +87,7 @@ def test_image_missing_from_the_mirror_is_refused_unless_pull_is_set() -> None:
     artifact_images.require_available([mirrored], "arm64", pull=False)
     artifact_images.require_available([unmirrored], "amd64", pull=True)
     with pytest.raises(
-        Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; fill the mirror"
+        Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; allow hosts to pull"
     ):
         artifact_images.require_available([unmirrored], "amd64", pull=False)
 

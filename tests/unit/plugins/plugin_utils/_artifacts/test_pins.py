@@ -183,7 +183,7 @@ def test_contradicting_inline_pin_is_reported(site: Site, old: str, new: str, ke
     ("text", "message"),
     [
         ("pins: {etdc: }", "pins.etdc: unknown artifact; did you mean 'etcd'"),
-        ("pins: {collector: }", "pins.collector: the artifact has no release to pin"),
+        ("pins: {collector: }", "pins.collector: has no pin for"),
         ("pins: {etcd: {x: abc}}", "sha256: and 64 lowercase hexadecimal digits"),
         ("pins: [etcd]", "must be a mapping or empty"),
     ],
@@ -209,3 +209,9 @@ def test_consul_version_of_a_running_cluster_is_also_pinned(site: Site, vendor: 
     running = site.artifact()
     site.edit("version: 1.0.0  ", "version: 2.0.0  ")
     assert lock.load(lock_file_for("1.0.0", site.file, site.mirror, tmp_path)).select(["consul"]) == [running]
+
+
+def test_artifact_without_a_release_cannot_be_pinned(tmp_path: Path) -> None:
+    (file := tmp_path / "own.yml").write_text(Vendor("127.0.0.1").lock() + "pins: {homemade: }", encoding="utf-8")
+    with pytest.raises(InvalidError, match=r"pins\.homemade: the artifact has no release to pin"):
+        lock.load(file)

@@ -116,7 +116,7 @@ def test_binary_with_wrong_or_missing_checksum_is_rejected(
     assert list((tmp_path / "output").iterdir()) == []
 
 
-def test_failed_download_suggests_building_from_source(tmp_path: Path) -> None:
+def test_failed_download_does_not_suggest_a_build(tmp_path: Path) -> None:
     demo = dataclasses.replace(artifact(tmp_path, "{sum}"), build=artifact_lock.load().artifacts["pause"].build)
     (tmp_path / "demo.tgz").unlink()
     with pytest.raises(Failed, match=r"demo\.tgz: .*exists, and the controller's network access$"):
