@@ -152,9 +152,11 @@ def variables(role: Path, others: Sequence[Path]) -> list[str]:
     """Check that a role's variables are both defined and used, and that it reads no variable of another role."""
     used = words(role)
     role_defaults, internal = load(role / "defaults/main.yml") or {}, load(role / "vars/main.yml") or {}
+    artifacts = load(Path(__file__).parents[3] / "artifacts.lock.yml")["artifacts"]
+    read_by_plugins = {entry.get("variable") for entry in artifacts.values()}
     violations = []
     for key, path in [(key, "defaults") for key in role_defaults] + [(key, "vars") for key in internal]:
-        elsewhere = used.get(key, set()) - {role / path / "main.yml"}
+        elsewhere = key in read_by_plugins or used.get(key, set()) - {role / path / "main.yml"}
         own = (role / path / "main.yml").read_text(encoding="utf-8")
         if not elsewhere and len(re.findall(rf"(?<!\w){key}(?!\w)", own)) < 2:
             violations.append(f"{role}/{path}/main.yml: {key} is not used")
