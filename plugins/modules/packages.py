@@ -78,7 +78,7 @@ options:
     version_added: 0.3.0
     description:
       - An apt repository to add when its package is missing and no configured repository has that package.
-      - It is removed again if another apt source lists the same URI.
+      - It is removed again if another apt source lists the same URI. Packages from one repository share its entry.
     type: dict
     suboptions:
       package:
@@ -103,6 +103,7 @@ options:
     version_added: 0.2.0
     description:
       - Install nothing, and return RV(missing) and RV(versions). For roles that choose a version before they install.
+      - O(repository), O(pins) and O(users) still apply.
     type: bool
     default: false
   users:
@@ -322,10 +323,10 @@ def main() -> None:
         sourced = repository.configure(module.params["repository"], check=module.check_mode)
         pinned = packages.pin(module.params["pins"], check=module.check_mode)
         if module.params["defer"]:
+            users = packages.add_users(module.params["users"], check=module.check_mode)
             versions = packages.read_versions(module.params["names"])
-            module.exit_json(
-                changed=bool(pinned or sourced), installed=[], users=[], data=data, missing=missing, versions=versions
-            )
+            changed = bool(users or pinned or sourced)
+            module.exit_json(changed=changed, installed=[], users=users, data=data, missing=missing, versions=versions)
         if missing and not module.check_mode:
             minimum_versions.enforce(module.params["minimum"])
         # Create the users first, so that vendor maintainer scripts reuse them.

@@ -89,9 +89,9 @@ def configure(option: Mapping[str, Any] | None, *, check: bool) -> bool:
     if not option:
         return False
     package, variable = option["package"], option["variable"]
-    file = packages.SOURCES / "sources.list.d" / f"holdfast-{package.partition('=')[0]}.sources"
-    current = file.read_text(encoding="utf-8") if file.exists() else ""
     source = parse(option["source"], variable) if option["source"] else None
+    file = _file(package, source)
+    current = file.read_text(encoding="utf-8") if file.exists() else ""
     # apt rejects all its sources if two of them give one repository different keys.
     if source is None or locations(source.stanza) & _other_locations(file):
         if current and not check:
@@ -108,6 +108,15 @@ def configure(option: Mapping[str, Any] | None, *, check: bool) -> bool:
     if content != current:
         durable.write(file, content, 0o644)
     return content != current
+
+
+def _file(package: str, source: Source | None) -> Path:
+    """Return the package's sources file, or that of another package from the same repository, to renew its key."""
+    own = packages.SOURCES / "sources.list.d" / f"holdfast-{package.partition('=')[0]}.sources"
+    if source is None or own.exists():
+        return own
+    others = sorted(own.parent.glob("holdfast-*.sources"))
+    return next((file for file in others if file.read_bytes().startswith(source.stanza.encode())), own)
 
 
 def _other_locations(own: Path) -> set[str]:

@@ -159,6 +159,18 @@ def test_mirror_that_has_the_package_is_enough(file: Path, source: dict[str, str
     assert configure(source, package=package) == file.exists() == added
 
 
+def test_packages_from_one_repository_share_its_entry_and_renew_its_key(file: Path, source: dict[str, str]) -> None:
+    configure(source)
+    assert not configure(source, package="till=3.*")
+    assert not configure(source | {"suites": "beta"}, package="till")
+    assert not configure({}, package="till")
+    file.write_text(repository.parse(source, "shop_repository").stanza + " expired\n", encoding="utf-8")
+    assert configure(source, package="till", refresh=True)
+    assert not configure(source, refresh=True)
+    assert list(file.parent.iterdir()) == [file]
+    assert "3.1.0" in offered()
+
+
 def test_broken_mirror_does_not_send_the_host_to_the_vendor(file: Path, source: dict[str, str]) -> None:
     file.with_name("mirror.list").write_text(f"deb {source['uris']}-gone stable main\n", encoding="utf-8")
     with pytest.raises(Failed, match="cannot find out whether a configured repository has shop"):
