@@ -20,6 +20,13 @@ elasticsearch_cluster_name: "{{ site_name | default('holdfast') }}"
 # the version of a running cluster, and a new member always gets the cluster's version.
 elasticsearch_version: ""
 
+# The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`, `key` (armored, or its URL) and the key's
+# `fingerprint`. An empty mapping turns it off. Defaults to Elastic's repository for the major version of elasticsearch_version, or for 8.
+elasticsearch_repository: >-
+  {{ {'uris': 'https://artifacts.elastic.co/packages/' ~ (elasticsearch_version | default('8', true) | string | split('.') | first) ~ '.x/apt',
+      'suites': 'stable', 'components': 'main',
+      'key': 'https://artifacts.elastic.co/GPG-KEY-elasticsearch', 'fingerprint': '46095ACC8548582C1A2699A9D27D666CD88E42B4'} }}
+
 # Ports
 # -----
 # HTTP port for clients.

@@ -31,6 +31,12 @@ argument_specs:
           cluster''s version.'
         type: raw
         default: ''
+      elasticsearch_repository:
+        description: 'The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`,
+          `key` (armored, or its URL) and the key''s `fingerprint`. An empty mapping turns it off. Defaults to Elastic''s
+          repository for the major version of elasticsearch_version, or for 8.'
+        type: dict
+        version_added: 0.3.0
       elasticsearch_http_port:
         description: HTTP port for clients.
         type: int

@@ -6,6 +6,7 @@
   holdfast.platform.packages:
     names: "{{ __elasticsearch_packages }}"
     before: "{{ __elasticsearch_before_packages }}"
+    repository: "{{ __elasticsearch_repository }}"
     pins: {elasticsearch: "{{ __elasticsearch_pin }}"}
     requires: "{{ __elasticsearch_requires }}"
     defer: true

@@ -7,6 +7,7 @@ __elasticsearch_heap: "{{ elasticsearch_heap | holdfast.platform.typed('elastics
 __elasticsearch_keep: "{{ elasticsearch_backup_keep | holdfast.platform.typed('elasticsearch_backup_keep') }}"
 __elasticsearch_exclude: "{{ elasticsearch_backup_exclude | holdfast.platform.listed }}"
 __elasticsearch_pin: "{{ elasticsearch_version | default('', true) | string }}"
+__elasticsearch_repository: {package: elasticsearch, source: "{{ elasticsearch_repository | default({}, true) }}", variable: elasticsearch_repository}
 
 # Memory and limits that the host must provide to pass Elasticsearch's bootstrap checks.
 __elasticsearch_requires:

@@ -3,25 +3,6 @@
 - name: Validate the Grafana variables
   ansible.builtin.import_tasks: main/validate.yml
 
-- name: Configure the repository and pin the version
-  holdfast.platform.packages:
-    names: [grafana]
-    repository: "{{ __grafana_repository | combine({'refresh': true}) }}"
-    pins: {grafana: "{{ __grafana_pin }}"}
-    defer: true
-  any_errors_fatal: true
-  register: __grafana_host
-
-- name: Refuse a preview with an outdated pin or repository
-  ansible.builtin.assert:
-    that: __grafana_host is not changed
-    fail_msg: >-
-      this host does not have the current grafana_version or grafana_repository yet, so check mode cannot list the upgrades.
-      `holdfast deploy grafana` applies a changed value; only the upgrade itself adds a missing repository
-    quiet: true
-  when: ansible_check_mode
-  any_errors_fatal: true
-
 - name: Upgrade one member at a time
   module_defaults:
     holdfast.platform.upgrade:
@@ -32,23 +13,13 @@
       guard: "{{ __grafana_guard }}"
       timeout: "{{ __grafana_start_timeout }}"
   block:
-    - name: Download the new package
-      holdfast.platform.upgrade:
-        state: fetched
-      any_errors_fatal: true # otherwise the members whose download succeeded would continue
-      register: __grafana_due
-
-    - name: Refuse a pinned version that cannot be installed
-      ansible.builtin.assert:
-        that: __grafana_target is match(__grafana_pin | regex_escape ~ '([^0-9]|$)')
-        fail_msg: >-
-          nothing was upgraded: grafana_version is {{ __grafana_pin }}, but {{ inventory_hostname }} has {{ __grafana_target }} and its package
-          repositories have no newer version that matches. Grafana cannot be downgraded
-        quiet: true
-      when: __grafana_pin | length > 0
-      any_errors_fatal: true
+    - name: Download the pinned version
+      ansible.builtin.import_role:
+        name: holdfast.platform._common
+        tasks_from: fetch_pinned.yml
       vars:
-        __grafana_target: "{{ __grafana_due.packages | map('split', ' ') | map('last') | first | default(__grafana_host.versions.grafana | default('none')) }}"
+        fetch_pinned_version: "{{ __grafana_pin }}"
+        fetch_pinned_repository: "{{ __grafana_repository }}"
 
     - name: Upgrade each member in turn
       ansible.builtin.import_role:

@@ -7,6 +7,21 @@ loki_members: "{{ lookup('holdfast.platform.hosts', 'loki') }}"
 # API port. Clients must present a certificate from the site CA.
 loki_port: "{{ lookup('holdfast.platform.port', 'loki', 'http') }}"
 
+# Version
+# -------
+# Version or series of Loki 3 to pin installations and upgrades to, quoted: "3.7.6", "3.7" or "3". Only the `upgrade` playbook changes an installed
+# version, and a new member always gets the version of the others.
+loki_version: "3"
+
+# The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`, `key` (armored, or its URL) and the key's
+# `fingerprint`. An empty mapping turns it off.
+loki_repository:
+  uris: https://apt.grafana.com
+  suites: stable
+  components: main
+  key: https://apt.grafana.com/gpg.key
+  fingerprint: B53AE77BADB630A683046005963FA27710458545
+
 # Storage
 # -------
 # Log storage, in the format of Loki's `common.storage`: {filesystem: {...}} for a directory that all members share, or {s3: {...}}.

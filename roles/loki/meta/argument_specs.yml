@@ -12,6 +12,23 @@ argument_specs:
         description: API port. Clients must present a certificate from the site CA.
         type: int
         default: 3100
+      loki_version:
+        description: 'Version or series of Loki 3 to pin installations and upgrades to, quoted: "3.7.6", "3.7" or "3". Only
+          the `upgrade` playbook changes an installed version, and a new member always gets the version of the others.'
+        type: raw
+        version_added: 0.3.0
+        default: '3'
+      loki_repository:
+        description: 'The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`,
+          `key` (armored, or its URL) and the key''s `fingerprint`. An empty mapping turns it off.'
+        type: dict
+        version_added: 0.3.0
+        default:
+          uris: https://apt.grafana.com
+          suites: stable
+          components: main
+          key: https://apt.grafana.com/gpg.key
+          fingerprint: B53AE77BADB630A683046005963FA27710458545
       loki_storage:
         description: 'Log storage, in the format of Loki''s `common.storage`: {filesystem: {...}} for a directory that all
           members share, or {s3: {...}}.'
@@ -40,6 +57,11 @@ argument_specs:
   verify:
     short_description: Check that logs arrive from all hosts
     description: Read-only. Takes the variables of the entry point main.
+    options: {}
+  upgrade:
+    short_description: Upgrade Loki, one member at a time
+    version_added: 0.3.0
+    description: Takes the variables of the entry point main. Installs the latest package that loki_version allows.
     options: {}
   remove:
     short_description: Remove a member from the ring

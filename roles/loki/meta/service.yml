@@ -20,4 +20,4 @@ types:
   loki_keep: {type: map, values: {type: duration, unit: d}}
   loki_remove_timeout: {type: duration, unit: s, min: 1s}
 units: [loki.service]
-operations: [main, verify, remove]
+operations: [main, verify, upgrade, remove]

@@ -1,16 +1,19 @@
 ---
-- name: Check that shared log storage is configured
-  ansible.builtin.assert:
-    that: loki_storage | length == 1
-    fail_msg: >-
-      loki_storage must define exactly one storage backend that all members share, such as
-      {filesystem: {chunks_directory: /srv/logs, rules_directory: /srv/logs/rules}}
-    quiet: true
+- name: Validate the Loki variables
+  ansible.builtin.import_tasks: main/validate.yml
 
-- name: Install the packages
+- name: Configure the repository and pin the version
   holdfast.platform.packages:
-    names: [loki=3.*]       # Debian's own package with this name is a genetics tool
+    names: [loki]
     users: [loki]
+    repository: "{{ __loki_repository }}"
+    pins: {loki: "{{ __loki_pin }}"}
+    defer: true
+  register: __loki_host
+
+- name: Install the missing package
+  ansible.builtin.include_tasks: main/install.yml
+  when: __loki_host.missing | length > 0
 
 - name: Issue the certificates
   holdfast.platform.certificate:

@@ -15,6 +15,10 @@ __loki_access:
   key: "{{ __loki_pki }}/loki.key"
 __loki_keep: "{{ loki_keep | holdfast.platform.typed('loki_keep') }}"
 
+# Debian's own package with this name is a genetics tool, in version 2. The pin and the pattern exclude it.
+__loki_pin: "{{ loki_version | default('3', true) | string }}"
+__loki_repository: {package: loki=3.*, source: "{{ loki_repository | default({}, true) }}", variable: loki_repository}
+
 __loki_files:
   /etc/loki/config.yml: {group: loki, mode: "0640", content: "{{ __loki_configuration | combine(loki_settings, recursive=true) | to_nice_yaml(indent=2) }}"}
   /etc/systemd/system/loki.service.d/*: {effect: none}      # takes effect at the next start

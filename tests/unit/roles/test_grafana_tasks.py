@@ -5,104 +5,19 @@
 
 from __future__ import annotations
 
+import functools
 import json
-import os
-import re
-import shutil
-import subprocess
-import sys
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import pytest
-import yaml
 
-from tests.roles import ROOT, site
+from tests.recorded_roles import play_role
+from tests.roles import site
 
 pytestmark = pytest.mark.ansible
 
-MODULES = ("packages", "certificate", "bundle", "member", "upgrade", "grafana_admin", "grafana_teams")
 DATABASE = ("etcd", "postgresql", "grafana", "grafana_database")
-#: `installed` has each host's version, and `failing` the host whose Grafana does not start.
-RECORDER = """
-import json
-from ansible.plugins.action import ActionBase
-
-class ActionModule(ActionBase):
-    def run(self, tmp=None, task_vars=None):
-        module, args = self._task.action.removeprefix("recorded_"), self._task.args
-        host = self._task.delegate_to or task_vars["inventory_hostname"]
-        version = task_vars["installed"].get(host)
-        reads = self._task.check_mode or args.get("defer") or args.get("state") == "fetched"
-        if not reads:
-            with open(task_vars["record"], "a") as file:
-                file.write(json.dumps([module, host, args.get("names")]) + "\\n")
-        return {
-            "changed": False,
-            "failed": not reads and module in ("member", "upgrade") and host == task_vars["failing"],
-            "missing": [] if version else ["grafana"],
-            "versions": {"grafana": version} if version else {},
-            "effects": {"grafana-server.service": "restart"},
-            "steps": [("restart" if version else "start") + " grafana-server.service"],
-            "packages": [f"grafana {version} -> 12.4.1"],
-        }
-"""
-
-
-@dataclass
-class Run:
-    """A run's output, and each call that would change a host: module, host and package names."""
-
-    output: str
-    calls: list[list[Any]]
-
-    def hosts(self, module: str) -> list[str]:
-        return [host for name, host, _names in self.calls if name == module]
-
-
-def play(directory: Path, inventory: dict[str, Any], *options: str, entry: str = "main", **variables: Any) -> Run:
-    roles = directory / "roles"
-    for name in ("grafana", "_common"):
-        shutil.copytree(ROOT / "roles" / name, roles / name)
-    for file in (*roles.glob("*/tasks/**/*.yml"), roles / "grafana/vars/main.yml"):
-        text = re.sub(rf"holdfast\.platform\.({'|'.join(MODULES)}):", r"recorded_\1:", file.read_text(encoding="utf-8"))
-        text = text.replace("holdfast.platform._common", "_common")
-        file.write_text(text.replace("/etc/holdfast/grafana/database", f"{directory}/database"), encoding="utf-8")
-    (directory / "action_plugins").mkdir()
-    for module in MODULES:
-        (directory / f"action_plugins/recorded_{module}.py").write_text(RECORDER, encoding="utf-8")
-    (directory / "inventory/group_vars").mkdir(parents=True)
-    (directory / "password").write_text("sesame\n", encoding="utf-8")
-    (directory / "record").touch()
-    settings = {
-        "secrets_vault_password_file": str(directory / "password"),
-        "ansible_connection": "local",
-        "ansible_python_interpreter": sys.executable,
-        "record": str(directory / "record"),
-        "installed": {},
-        "failing": "",
-        "grafana_settings": {"paths": {"data": str(directory)}},
-    }
-    secrets = {"hosts": "all[0]", "gather_facts": False, "tasks": [{"holdfast.platform.secrets": {}}]}
-    task = {"ansible.builtin.import_role": {"name": "grafana", "tasks_from": entry}}
-    files = {
-        "inventory/group_vars/all.yml": settings | variables,
-        "inventory/site.yml": inventory | {"backups": False},
-        "play.yml": [secrets, {"hosts": "grafana", "gather_facts": False, "tasks": [task]}],
-    }
-    for name, content in files.items():
-        (directory / name).write_text(yaml.safe_dump(content), encoding="utf-8")
-    run = subprocess.run(
-        [Path(sys.executable).parent / "ansible-playbook", "-i", "inventory", "play.yml", *options],
-        env=os.environ | {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_STDOUT_CALLBACK": "default"},
-        cwd=directory,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    lines = (directory / "record").read_text(encoding="utf-8").splitlines()
-    return Run(run.stdout + run.stderr, [json.loads(line) for line in lines])
+play = functools.partial(play_role, "grafana")
 
 
 def test_site_without_the_service_keeps_its_sqlite_file(tmp_path: Path) -> None:

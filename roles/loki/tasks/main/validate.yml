@@ -1,0 +1,15 @@
+---
+- name: Check that shared log storage is configured
+  ansible.builtin.assert:
+    that: loki_storage | length == 1
+    fail_msg: >-
+      loki_storage must define exactly one storage backend that all members share, such as
+      {filesystem: {chunks_directory: /srv/logs, rules_directory: /srv/logs/rules}}
+    quiet: true
+
+- name: Check that the version is supported
+  ansible.builtin.assert:
+    that: loki_version is not float and __loki_pin is match('3([.][0-9]+){0,2}$')
+    fail_msg: 'loki_version: write a quoted version or series of Loki 3, such as "3.7.6" or "3.7"; other major versions are not supported'
+    quiet: true
+  any_errors_fatal: true
