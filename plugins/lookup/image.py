@@ -12,6 +12,7 @@ version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the site's lock file, or the collection's C(artifacts.lock.yml) if the site has none.
+  - A modified source build has its own reference, which is returned if the mirror has that build.
 options:
   _terms:
     description: Image names.
@@ -23,6 +24,12 @@ options:
     type: path
     vars:
       - name: mirror_lock
+  directory:
+    description: The mirror directory on the controller.
+    type: path
+    version_added: 0.3.0
+    vars:
+      - name: mirror_directory
 seealso:
   - module: holdfast.platform.images
   - plugin: holdfast.platform.artifact
@@ -49,7 +56,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror, site_versions
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
@@ -61,6 +68,7 @@ class LookupModule(LookupBase):
         self.set_options(var_options=variables, direct=kwargs)
         try:
             lock = artifact_lock.load(self.get_option("lock"), chosen=site_versions.chooser(variables, self._templar))
-            return [image.reference for _, image in lock.images(map(str, terms))]
+            directory = mirror.resolve_directory(self.get_option("directory"))
+            return [image["reference"] for image in mirror.images(directory, lock.images(map(str, terms)), "")[0]]
         except InvalidError as error:
             raise AnsibleError(str(error)) from error

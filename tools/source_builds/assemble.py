@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Artifact
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Artifact, Image
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.mirror import (
     WORK,
     Mirror,
@@ -33,15 +33,24 @@ class Entry:
     record: Mapping[str, Any]
 
 
+def built_reference(artifact: Artifact, image: Image) -> str:
+    """Return the name of a built image. One with patched or replaced sources must not pass for upstream's."""
+    recipe = artifact.recipe()
+    if recipe.omit or recipe.edit or recipe.local_packages():
+        return f"holdfast.invalid/{image.name}:{image.reference.rpartition(':')[2]}"
+    return image.reference
+
+
 def images(mirror: Mirror, artifact: Artifact, binaries: Path, staging: Path) -> dict[str, dict[str, Any]]:
     """Write the image archives to `staging`, and return their records by name."""
     records = {}
     for image in artifact.images:
-        mirror.report(f"{artifact.name} {artifact.version}: assembling {image.reference}")
+        reference = built_reference(artifact, image)
+        mirror.report(f"{artifact.name} {artifact.version}: assembling {reference}")
         file = staging / f"{image.name}.image.tar"
         base = _base(mirror, image.packages) if image.packages else None
         content = Content(
-            reference=image.reference,
+            reference=reference,
             architecture=mirror.architecture,
             entrypoint=image.entrypoint,
             binaries={program: binaries / program for program in image.binaries},
@@ -50,7 +59,7 @@ def images(mirror: Mirror, artifact: Artifact, binaries: Path, staging: Path) ->
         )
         records[image.name] = {
             "id": write(file, content),
-            "reference": image.reference,
+            "reference": reference,
             "packages": base.record["packages"] if base else {},
             **file_metadata(file),
         }

@@ -42,6 +42,7 @@ def test_a_corrupt_archive_is_rejected_and_a_mistagged_image_is_replaced(
     lab: RunningLab, node: str, tmp_path: Path
 ) -> None:
     ((artifact, image),) = artifact_lock.load().images(["pause"])
+    reference = lab.evaluate("lookup('holdfast.platform.image', 'pause')")
     artifact_dir = artifacts_mirror.Mirror(artifacts_mirror.resolve_directory(), "amd64", "build").directory_for(
         artifact
     )
@@ -54,23 +55,23 @@ def test_a_corrupt_archive_is_rejected_and_a_mistagged_image_is_replaced(
     def digest() -> str:
         """Return the manifest digest that the image name resolves to."""
         rows = (row.split() for row in lab.run(node, f"{CTR} ls").splitlines())
-        return next((row[2] for row in rows if row[0] == image.reference), "")
+        return next((row[2] for row in rows if row[0] == reference), "")
 
     expected = digest()
     other = next(row.split()[0] for row in lab.run(node, f"{CTR} ls").splitlines() if "coredns" in row)
     assert preload_pause(lab, tmp_path, node)["changed"] is False
-    lab.run(node, f"{CTR} rm {image.reference} && {CTR} tag {other} {image.reference}")
+    lab.run(node, f"{CTR} rm {reference} && {CTR} tag {other} {reference}")
     assert digest() not in ("", expected)
     refused = preload_pause(lab, tmp_path, node, directory=str(tmp_path / "mirror"))
-    assert f"{image.reference}: " in refused["msg"]
+    assert f"{reference}: " in refused["msg"]
     assert "is corrupt: its checksum is" in refused["msg"]
     assert digest() != expected
-    assert preload_pause(lab, tmp_path, node)["missing"] == [image.reference]
+    assert preload_pause(lab, tmp_path, node)["missing"] == [reference]
     assert digest() == expected
-    lab.run(node, f"{CTR} rm {image.reference}")
+    lab.run(node, f"{CTR} rm {reference}")
     refused = preload_pause(lab, tmp_path, node, directory=str(tmp_path))
     assert f"{image.reference} for amd64: the mirror has no archive" in refused["msg"]
-    assert preload_pause(lab, tmp_path, node)["missing"] == [image.reference]
+    assert preload_pause(lab, tmp_path, node)["missing"] == [reference]
     assert preload_pause(lab, tmp_path, node)["changed"] is False
 
 

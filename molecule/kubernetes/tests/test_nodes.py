@@ -81,7 +81,7 @@ def test_node_artifacts_match_the_mirror_list(lab: RunningLab) -> None:
         tuple(row.split()[:2]) for row in output.splitlines() if " go module " in row or " this collection" in row
     }
     artifact_by_image = {
-        image.reference: (artifact.name, artifact.version)
+        image.reference.rpartition("/")[2]: (artifact.name, artifact.version)
         for artifact in lock.load().artifacts.values()
         for image in artifact.images
     }
@@ -91,7 +91,9 @@ def test_node_artifacts_match_the_mirror_list(lab: RunningLab) -> None:
             name, _, rest = path.partition("/")
             installed.add((name, rest.rpartition("-")[0]))
         references = lab.run(host, "ctr --namespace k8s.io images ls --quiet").split()
-        installed |= {artifact_by_image[reference] for reference in references if not reference.startswith("sha256:")}
+        installed |= {
+            artifact_by_image[name.rpartition("/")[2]] for name in references if not name.startswith("sha256:")
+        }
     assert installed == listed
 
 

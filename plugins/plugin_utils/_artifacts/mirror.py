@@ -291,11 +291,11 @@ def images(
     """Return the image payload for hosts (module_utils/_artifact/images.py) and the mirror's archives by checksum.
 
     An image has an offer only for the architectures that have an archive in the mirror. A pinned image has none:
-    the archives are source builds.
+    the archives are source builds. The reference is that of the archive, because a modified image has its own.
     """
     payload, files = [], {}
     for artifact, image in selected:
-        by_architecture = {}
+        by_architecture, reference = {}, image.reference
         for architecture in ARCHITECTURES:
             built = "build" in artifact.sources()
             entry_dir = Mirror(directory, architecture, "build").directory_for(artifact) if built else None
@@ -306,9 +306,9 @@ def images(
             files[image_record["sha256"]] = entry_dir / image_record["file"]
             offer = {name: image_record[name] for name in ("id", "sha256", "size")}
             offer["url"] = f"{url.rstrip('/')}/{entry_dir.name}/{image_record['file']}" if url else ""
-            by_architecture[architecture] = offer
+            by_architecture[architecture], reference = offer, image_record["reference"]
         digest = artifact.pin(image.reference) or image.digest
-        metadata = {"name": image.name, "reference": image.reference, "digest": digest}
+        metadata = {"name": image.name, "reference": reference, "digest": digest}
         payload.append({**metadata, "offers": by_architecture})
     return payload, files
 

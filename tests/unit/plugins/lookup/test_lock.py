@@ -29,7 +29,7 @@ artifacts:
 @pytest.mark.parametrize(
     ("use_site_lock", "expression", "expected"),
     [
-        (False, "lookup('holdfast.platform.image', 'pause', 'etcd').split(':') | first", "registry.k8s.io/pause"),
+        (False, "lookup('holdfast.platform.image', 'etcd', 'pause').split(':') | first", "registry.k8s.io/etcd"),
         (False, "lookup('holdfast.platform.image', 'paus')", "unknown image; did you mean 'pause'?"),
         (False, "lookup('holdfast.platform.artifact', 'etdc')", "unknown artifact; did you mean 'etcd'?"),
         (

@@ -87,7 +87,7 @@ def test_missing_artifact_is_built_once(tmp_path: Path, go: FakeGo) -> None:
     assert (local_mirror.missing([PAUSE]), go.builds) == ([], 1)
     artifact_dir = local_mirror.directory_for(PAUSE)
     image = json.loads((artifact_dir / artifacts_mirror.RECORD).read_text(encoding="utf-8"))["images"]["pause"]
-    assert image["reference"] == "registry.k8s.io/pause:3.10.2"
+    assert image["reference"] == "holdfast.invalid/pause:3.10.2"
     assert image["sha256"] == archives.sha256(artifact_dir / image["file"])
 
 
@@ -213,5 +213,9 @@ def test_hosts_are_offered_the_images_in_the_mirror(tmp_path: Path, go: FakeGo) 
     assert files == {offer["sha256"]: artifact_dir / "pause.image.tar"}
     assert offer["url"] == f"http://mirror.example/x/{artifact_dir.name}/pause.image.tar"
     assert offer["id"].startswith("sha256:")
+    assert after["reference"] == "holdfast.invalid/pause:3.10.2"
+    record = artifact_dir / artifacts_mirror.RECORD  # as an earlier release wrote it
+    record.write_text(record.read_text().replace("holdfast.invalid", "registry.k8s.io"))
+    assert artifacts_mirror.images(tmp_path, images, "")[0][0]["reference"] == before["reference"]
     with pytest.raises(InvalidError, match=r"images \(\"paus\"\): unknown image; did you mean 'pause'"):
         artifact_lock.load().images(["paus"])
