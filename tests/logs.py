@@ -70,14 +70,14 @@ class Logs(Elasticsearch):
 
     def send_span(self, host: str) -> str:
         """Send a span with two secrets, and return its trace ID."""
-        trace, now = secrets.token_hex(16), str(time.time_ns())
+        trace, now = secrets.token_hex(16), time.time_ns()
         given = {"db.url": "redis://app:abc@cache", "db.password": "abc"}
         span = {
             "traceId": trace,
             "spanId": trace[:16],
             "name": "checkout",
-            "startTimeUnixNano": now,
-            "endTimeUnixNano": now,
+            "startTimeUnixNano": str(now - 10**6),
+            "endTimeUnixNano": str(now),
             "attributes": [{"key": key, "value": {"stringValue": value}} for key, value in given.items()],
         }
         self.send_otlp(host, "traces", {"resourceSpans": [{"scopeSpans": [{"spans": [span]}]}]})

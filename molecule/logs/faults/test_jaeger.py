@@ -10,7 +10,7 @@ from tests.runs import assert_succeeded
 
 DROP_IN = "/run/systemd/system/holdfast-jaeger.service.d"
 SLOW = "[Service]\nExecStartPre=/bin/sleep 4\n"
-SETTINGS = {"disable_health_check": True, "max_span_age": "100h"}
+SETTINGS = {"max_span_age": "100h"}
 
 
 def downtime(logs: Logs, host: str) -> tuple[int, int]:

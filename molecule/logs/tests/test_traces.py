@@ -81,18 +81,18 @@ def test_a_request_id_correlates_proxy_log_application_log_and_trace(
 
 
 def test_jaeger_serves_traces_only_through_the_proxy(logs: Logs, edge: Edge, shop: str) -> None:
-    request = edge.get(shop, "shop", "/orders").body
+    request = edge.get(shop, "shop", "/broken").body
 
     def jaeger(path: str) -> Any:
         return json.loads(edge.get(shop, "traces", f"/api/{path}").body).get("data")
 
     def trace_ids() -> set[str]:
-        return {item["traceID"] for item in jaeger("traces?service=shop&limit=5&lookback=1h") or ()}
+        return {item["traceID"] for item in jaeger("traces?service=shop&tag=error:true&limit=5&lookback=1h") or ()}
 
     # A primary and its replica refresh independently, so consecutive responses may differ.
     [trace] = eventually(lambda: jaeger(f"traces/{request}"), 40, "Jaeger has the trace")
     [span] = trace["spans"]
-    assert (span["operationName"], span["traceID"]) == ("GET /orders", request)
+    assert (span["operationName"], span["traceID"]) == ("GET /broken", request)
     eventually(lambda: "shop" in (jaeger("services") or ()), 10, "Jaeger lists the service")
     eventually(lambda: request in trace_ids(), 10, "a search finds the trace")
     address = logs.lab.run(shop, "ss -Hltn sport = :16686").split()[3]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import secrets
 import time
 
@@ -39,3 +40,14 @@ def test_logs_survive_member_failures(loki: LokiLogs, away: int) -> None:
     eventually(lambda: loki.count(mark) >= count, 180, "all records have arrived", pause=3)
     time.sleep(5)  # allow duplicates to arrive
     assert loki.count(mark) == count
+
+
+def test_a_killed_collector_neither_loses_nor_duplicates_records(loki: LokiLogs) -> None:
+    mark, host = secrets.token_hex(6), loki.hosts[0]
+    lines = [json.dumps({"msg": f"{mark} {number}", "a": 1, "b": 2, "c": {"d": 3}}) + "\n" for number in range(100)]
+    loki.lab.run(host, "logger -t shop", "".join(lines[:50]))
+    eventually(lambda: loki.count(mark) == 50, 60, "the first records have arrived")
+    loki.lab.run(host, "logger -t shop; sleep 0.2; systemctl restart holdfast-collector", "".join(lines[50:]))
+    eventually(lambda: loki.count(mark) >= 100, 60, "all records have arrived")
+    time.sleep(5)  # allow duplicates to arrive
+    assert (loki.count(mark), len(loki.search(mark))) == (100, 100)

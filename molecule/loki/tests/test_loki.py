@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import secrets
+import time
 from functools import partial
 from urllib.parse import urlencode
 
@@ -56,3 +57,14 @@ def test_reading_requires_a_client_certificate(loki: LokiLogs) -> None:
 def test_no_host_can_delete_logs(loki: LokiLogs) -> None:
     with pytest.raises(LabError, match="403"):
         loki.write(loki.members[0], "/loki/api/v1/delete?" + urlencode({"query": '{host="none"}', "start": 1700000000}))
+
+
+def test_a_late_record_keeps_its_time(loki: LokiLogs) -> None:
+    mark, now = secrets.token_hex(6), time.time_ns()
+    resource = {"attributes": [{"key": "service", "value": {"stringValue": "shop"}}]}
+    for minutes in (0, 90):
+        record = {"timeUnixNano": str(now - minutes * 60 * 10**9), "body": {"stringValue": f"{mark} {minutes}"}}
+        body = {"resourceLogs": [{"resource": resource, "scopeLogs": [{"logRecords": [record]}]}]}
+        loki.write(loki.members[0], "/otlp/v1/logs", body)
+    eventually(lambda: len(loki.search(mark, since="2h")) == 2, 30, "both records are stored")
+    assert [text for text, _ in loki.search(mark, since="1h")] == [f"{mark} 0"]

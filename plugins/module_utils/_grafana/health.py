@@ -88,7 +88,7 @@ def _query(client: Client, source: Mapping[str, Any]) -> None:
     if source["type"] not in QUERIES:
         _test(client, source)
         if source["type"] == "jaeger":  # read the service list too, so that an error status from Jaeger is seen
-            client.request(url, f"/api/datasources/proxy/uid/{quote(uid)}/api/services", timeout=_QUERY_TIMEOUT)
+            client.request(url, f"/api/datasources/proxy/uid/{quote(uid)}/api/v3/services", timeout=_QUERY_TIMEOUT)
         return
     query = {"refId": "A", "datasource": {"uid": uid}, "intervalMs": 60000, **QUERIES[source["type"]]}
     body = {"from": "now-5m", "to": "now", "queries": [query]}

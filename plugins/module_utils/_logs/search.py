@@ -83,6 +83,7 @@ def span_query(params: Mapping[str, Any]) -> dict[str, Any]:
 def span_to_record(span: Mapping[str, Any]) -> dict[str, Any]:
     """Convert a Jaeger span to a log record that is timestamped with the start of the span."""
     tags = {tag["key"]: tag["value"] for tag in (*(span["process"].get("tags") or ()), *(span.get("tags") or ()))}
+    tags.update(span.get("tag") or {})  # Jaeger stores `error` here
     started = datetime.fromtimestamp(span["startTime"] / 1e6, timezone.utc)
     return {
         "@timestamp": started.isoformat(timespec="microseconds"),

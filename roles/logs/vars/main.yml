@@ -57,6 +57,7 @@ __logs_traces_template:
         startTime: {type: long}
         startTimeMillis: {type: date, format: epoch_millis}
         duration: {type: long}
+        tag: {properties: {error: *word, span@kind: *word}}
         tags: &tags {type: nested, dynamic: false, properties: {key: *word, value: *word}}
         logs: {type: nested, dynamic: false, properties: {fields: *tags}}
         process: {properties: {serviceName: *word, tags: *tags}}

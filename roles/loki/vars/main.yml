@@ -44,6 +44,7 @@ __loki_configuration:
     http_listen_port: "{{ loki_port | int }}"
     grpc_listen_address: "{{ __loki_self.address }}"
     grpc_listen_port: "{{ __loki_grpc | int }}"
+    grpc_server_max_recv_msg_size: 268435456      # as in the collector: a larger batch would be retried forever
     http_tls_config: "{{ __loki_server_tls }}"
     grpc_tls_config: "{{ __loki_server_tls }}"
     graceful_shutdown_timeout: 5s       # the other members never close their connections
@@ -74,12 +75,15 @@ __loki_configuration:
   compactor: {working_directory: /var/lib/loki/compactor, retention_enabled: true, delete_request_store: "{{ __loki_store }}"}
   limits_config:
     deletion_mode: disabled      # every host has a client certificate, and could delete all logs through the API
+    otlp_config: {resource_attributes: {attributes_config: [{action: index_label, attributes: [host, zone, service, level, tier]}]}}
     retention_period: "{{ __loki_keep.long * 24 }}h"
     retention_stream:
       - {selector: '{tier="short"}', priority: 1, period: "{{ __loki_keep.short * 24 }}h"}
       - {selector: '{tier="audit"}', priority: 1, period: "{{ __loki_keep.audit * 24 }}h"}
     # Logs that were queued on hosts arrive late and in bursts.
     reject_old_samples: false
+    shard_streams: {time_sharding_enabled: true}      # otherwise a record that is an hour behind its stream is refused
+    max_structured_metadata_size: 2MB
     ingestion_rate_mb: 64
     ingestion_burst_size_mb: 128
     per_stream_rate_limit: 32MB

@@ -6,6 +6,7 @@
 Hosts install `elasticsearch` from a signed repository, with the paths, user and unit of the vendor's package. All lab
 workarounds are in this package: `limits.c` reports a higher open file limit than this machine allows, and
 `Analysis.java` adds the three text analysis components that the security index needs and the reduced server lacks.
+`Root.java` answers Jaeger's health check.
 """
 
 from __future__ import annotations
@@ -98,7 +99,7 @@ def _plugin(work: Path, home: Path) -> None:
     plugin, classes = home / "plugins/lab-analysis", work / "classes"
     plugin.mkdir(parents=True)
     options = ["--release", "17", "-proc:none", "-cp", f"{home}/lib/*", "-d", str(classes)]
-    machine.run(["javac", *options, str(HERE / "Analysis.java")])
+    machine.run(["javac", *options, *map(str, sorted(HERE.glob("*.java")))])
     with zipfile.ZipFile(plugin / "lab-analysis.jar", "w") as jar:
         for file in sorted(classes.rglob("*.class")):
             jar.write(file, str(file.relative_to(classes)))

@@ -18,7 +18,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._grafana import 
 from tests.unit.plugins.conftest import Serve, Server
 
 TYPES = ("prometheus", "elasticsearch", "loki", "jaeger")
-QUERY, JAEGER = "/api/ds/query", "/api/datasources/proxy/uid/jaeger/api/services"
+QUERY, JAEGER = "/api/ds/query", "/api/datasources/proxy/uid/jaeger/api/v3/services"
 HEALTHY: dict[str, tuple[int, Any]] = {
     "/api/health": (200, {"database": "ok"}),
     "/api/search": (200, [{"uid": "holdfast-site"}]),
