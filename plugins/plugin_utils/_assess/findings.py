@@ -184,7 +184,8 @@ def _tables(wanted: DesiredState, seen: Facts) -> Iterator[Row]:
         if table["configured"]:
             finding = f"table {name} in /etc/nftables.conf, {table['rules']} rule(s): lost at the next boot"
             finding += ", including its NAT rules" if table["translates"] else ""
-            remedy = f"to keep it, move it to a file /etc/nftables.d/NAME.nft that starts with `destroy table {name}`"
+            reset = f"add table {name}; delete table {name}"  # Debian 12's nft has no `destroy`
+            remedy = f"to keep it, move it to a file /etc/nftables.d/NAME.nft that starts with `{reset}`"
             yield Row("lost", finding, remedy, loss)
         if "input" in table["drops"]:
             finding = f"the firewall table {name} drops traffic by default, including traffic that the site needs"

@@ -21,7 +21,9 @@
     # The rules outlive the pod, so that a restart lets no traffic through. The shell waits for the process to exit, or it could rewrite them.
     - name: Remove the nftables rules of the pruned kube-network-policies DaemonSet
       ansible.builtin.shell:
-        cmd: timeout 60 sh -c 'while grep -qs "^ *98 " /proc/net/netfilter/nfnetlink_queue; do sleep 1; done' && nft destroy table inet kube-network-policies
+        cmd: >-
+          timeout 60 sh -c 'while grep -qs "^ *98 " /proc/net/netfilter/nfnetlink_queue; do sleep 1; done'
+          && nft "add table inet kube-network-policies; delete table inet kube-network-policies"
       delegate_to: "{{ item }}"
       loop: "{{ __kubernetes_content_names | intersect(groups['all']) if __kubernetes_content_pruned else [] }}"
       changed_when: true
