@@ -1,5 +1,6 @@
 ---
 # Kong lab: a member in each of three zones, and an upstream service in two. See docs/site.md.
+# Kong's package needs Debian 12: make site SITE=kong DISTRO=edge=debian-12
 plugin: holdfast.platform.site
 name: gate
 domain: gate.internal

@@ -1,5 +1,6 @@
 ---
 # Kong database lab: two members with database access, one without, and the site's own PostgreSQL. See docs/site.md.
+# Kong's package needs Debian 12: make site SITE=kong_database DISTRO=edge=debian-12,front=debian-12
 plugin: holdfast.platform.site
 name: gate
 domain: gate.internal

@@ -9,3 +9,4 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/kong
   env:
     HOLDFAST_SITE: kong
+    HOLDFAST_DISTRO: ${HOLDFAST_DISTRO:-edge=debian-12}

@@ -10,3 +10,4 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/kong_database
   env:
     HOLDFAST_SITE: kong_database
+    HOLDFAST_DISTRO: ${HOLDFAST_DISTRO:-edge=debian-12,front=debian-12}

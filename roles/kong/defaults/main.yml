@@ -1,4 +1,17 @@
 ---
+# Package
+# -------
+# Version or series to pin installations and upgrades to, quoted: "3.9.3" or "3.9". Empty allows the latest. Only the `upgrade` playbook changes an
+# installed version.
+kong_version: ""
+
+# Fingerprint of the key that signs the vendor's repository, which is used only if this is set. Each minor version has its own key.
+kong_repository_fingerprint: ""
+
+# The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`, `key` (armored, or its URL) and the key's
+# `fingerprint`. Defaults to the vendor's repository for the minor version in kong_version, or for 3.9. An empty mapping turns it off.
+kong_repository: "{{ __kong_vendor_repository }}"
+
 # Entities
 # --------
 # Services by name, each with its backends (a `service` of this site, or servers in `to`), `routes` and `plugins`. See docs/services/kong.md for all keys.

@@ -4,6 +4,24 @@ argument_specs:
     short_description: Deploy Kong
     description: The variables of defaults/main.yml, with their types.
     options:
+      kong_version:
+        description: 'Version or series to pin installations and upgrades to, quoted: "3.9.3" or "3.9". Empty allows the latest.
+          Only the `upgrade` playbook changes an installed version.'
+        type: raw
+        version_added: 0.3.0
+        default: ''
+      kong_repository_fingerprint:
+        description: Fingerprint of the key that signs the vendor's repository, which is used only if this is set. Each minor
+          version has its own key.
+        type: str
+        version_added: 0.3.0
+        default: ''
+      kong_repository:
+        description: 'The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`,
+          `key` (armored, or its URL) and the key''s `fingerprint`. Defaults to the vendor''s repository for the minor version
+          in kong_version, or for 3.9. An empty mapping turns it off.'
+        type: dict
+        version_added: 0.3.0
       kong_services:
         description: Services by name, each with its backends (a `service` of this site, or servers in `to`), `routes` and
           `plugins`. See docs/services/kong.md for all keys.
@@ -59,6 +77,7 @@ argument_specs:
     description: Read-only. Uses the variables of the main entry point.
     options: {}
   upgrade:
-    short_description: Upgrade Kong to the latest version
-    description: Uses the variables of the main entry point. Upgrades one member at a time, and only while all others are serving.
+    short_description: Upgrade Kong to the latest version that kong_version allows
+    description: Uses the variables of the main entry point. Upgrades one member at a time, and only while all others are
+      serving.
     options: {}

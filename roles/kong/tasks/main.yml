@@ -1,14 +1,32 @@
 ---
-- name: Check that hybrid mode has a control plane
-  ansible.builtin.assert:
-    that: __kong_control_planes | length > 0
-    fail_msg: kong_hybrid is true, but no Kong host has a database; add the kong_database service to some of the Kong hosts
-    quiet: true
-  when: kong_hybrid | bool
+- name: Validate the Kong variables
+  ansible.builtin.import_tasks: main/validate.yml
 
-- name: Install the packages
+- name: Compare the packages, the repository and the pin with the inventory
   holdfast.platform.packages:
-    names: "{{ ['kong', 'logrotate'] + (['haproxy'] if __kong_is_data_plane else []) }}"
+    names: "{{ __kong_package_names }}"
+    repository: "{{ __kong_repository }}"
+    pins: {kong: "{{ __kong_pin }}"}
+    defer: true
+  check_mode: true
+  register: __kong_host
+
+- name: Refuse an installed version that is too old
+  ansible.builtin.assert:
+    that: __kong_host.versions.kong | default(__kong_oldest) | regex_search('[0-9]+[.][0-9]+') is version(__kong_oldest, '>=')
+    fail_msg: >-
+      Kong {{ __kong_oldest }} or later is required, but {{ __kong_host.versions.kong | default('none') }} is installed; Kong was not changed.
+      Set kong_version and run `holdfast upgrade kong`
+    quiet: true
+  any_errors_fatal: true
+
+- name: Configure the repository, pin the version and install the missing packages
+  holdfast.platform.packages:
+    names: "{{ __kong_package_names }}"
+    repository: "{{ __kong_repository }}"
+    pins: {kong: "{{ __kong_pin }}"}
+    minimum: "{{ __kong_minimum }}"
+  when: __kong_host is changed or __kong_host.missing | length > 0
 
 - name: Issue the certificates
   holdfast.platform.certificate:

@@ -9,6 +9,39 @@ __kong_has_vip: "{{ 'keepalived' in group_names }}"
 __kong_listen: "{{ '0.0.0.0' if __kong_has_vip else __kong_address }}"
 __kong_ready: "https://{{ __kong_address }}:{{ lookup('holdfast.platform.port', 'kong', 'status') }}/status/ready"
 
+__kong_package_names: "{{ ['kong', 'logrotate'] + (['haproxy'] if __kong_is_data_plane else []) }}"
+__kong_oldest: "3.9"      # the unit needs `kong drain` (since 3.9) and the `sockets` directory (since 3.8)
+__kong_pin: "{{ kong_version | default('', true) | string }}"
+__kong_series: "{{ (__kong_pin or __kong_oldest).split('.')[:2] | join('.') }}"
+
+# Source: `release-packages` in Kong's .github/matrix-full.yml. The package depends on libpcre3, which Debian 13 lacks.
+__kong_vendor_builds: {debian-12: bookworm, ubuntu-24.04: noble}
+__kong_distribution: "{{ site_distribution | default('debian-13') }}"
+__kong_vendor_url: "https://packages.konghq.com/public/gateway-{{ __kong_series | replace('.', '') }}"
+__kong_fingerprint: "{{ kong_repository_fingerprint | default('', true) | replace(' ', '') | upper }}"
+__kong_vendor_repository:
+  uris: "{{ __kong_vendor_url }}/deb/{{ __kong_distribution.split('-') | first }}"
+  suites: "{{ __kong_vendor_builds[__kong_distribution] | default('') }}"
+  components: main
+  key: "{{ __kong_vendor_url }}/gpg.{{ __kong_fingerprint[-16:] }}.key"
+  fingerprint: "{{ __kong_fingerprint }}"
+# Why the default of kong_repository cannot be used. Empty if it can, or if the site has replaced it.
+__kong_vendor_problem: >-
+  {{ '' if kong_repository != __kong_vendor_repository
+  else 'on ' ~ __kong_distribution ~ ' (the vendor packages it only for ' ~ __kong_vendor_builds | join(' and ') ~ ')'
+  if __kong_distribution not in __kong_vendor_builds
+  else '' if __kong_fingerprint else "without the vendor's repository (set kong_repository_fingerprint to enable it)" }}
+__kong_repository:
+  package: "{{ 'kong=' ~ __kong_series ~ '.*' if __kong_pin else 'kong' }}"
+  source: "{{ {} if __kong_vendor_problem else kong_repository | default({}, true) }}"
+  variable: kong_repository
+__kong_required:
+  - service: "{{ ['Kong', __kong_pin, __kong_vendor_problem] | select | join(' ') }}"
+    versions: {kong: "{{ __kong_oldest }}"}
+    repository: your own repository
+# `assess` reads this before the role runs, and cannot see the packages of a repository that the role has yet to add.
+__kong_minimum: "{{ [] if __kong_repository.source and __kong_host is undefined else __kong_required }}"
+
 # Whether Kong on this host stores its configuration in the site's PostgreSQL.
 __kong_has_database: "{{ 'kong_database' in group_names }}"
 
