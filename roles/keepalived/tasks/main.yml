@@ -18,7 +18,8 @@
     name: keepalived
     defaults: {unit: keepalived.service, effect: reload}
     validate:
-      - [/usr/sbin/keepalived, --config-test, --use-file, /etc/keepalived/keepalived.conf]
+      # keepalived 2.2.7 (Debian 12) sends itself SIGTERM when this test checks a script as script_user.
+      - [env, --ignore-signal=TERM, /usr/sbin/keepalived, --config-test, --use-file, /etc/keepalived/keepalived.conf]
   register: __keepalived_bundle
 
 - name: Start or reload keepalived
