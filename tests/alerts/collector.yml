@@ -1,6 +1,7 @@
 ---
 rule_files: [../../roles/collector/meta/alerts.yml]
 evaluation_interval: 1m
+group_eval_order: [collector, holdfast/collector/slow]
 tests:
   # The log backend is down from minute 10, and the queue fills by 1% per minute.
   - interval: 1m

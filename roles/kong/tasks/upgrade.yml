@@ -3,25 +3,6 @@
 - name: Validate the Kong variables
   ansible.builtin.import_tasks: main/validate.yml
 
-- name: Configure the repository and pin the version
-  holdfast.platform.packages:
-    names: [kong]
-    repository: "{{ __kong_repository | combine({'refresh': true}) }}"
-    pins: {kong: "{{ __kong_pin }}"}
-    defer: true
-  any_errors_fatal: true
-  register: __kong_host
-
-- name: Refuse a preview with an outdated pin or repository
-  ansible.builtin.assert:
-    that: __kong_host is not changed
-    fail_msg: >-
-      this host does not have the current kong_version or kong_repository yet, so check mode cannot list the upgrades.
-      `holdfast deploy kong` applies a changed value; only the upgrade itself adds a missing repository
-    quiet: true
-  when: ansible_check_mode
-  any_errors_fatal: true
-
 # The migrations of the previous version must be finished before those of a newer version can run.
 - name: Finish pending migrations from the previous upgrade
   ansible.builtin.include_tasks: main/finish.yml
@@ -35,26 +16,21 @@
       units: ["{{ __kong_unit }}"]
       guard: "{{ lookup('holdfast.platform.guard', 'kong', lock=false) }}"
   block:
-    - name: Download the new packages
-      holdfast.platform.upgrade:
-        state: fetched
-      any_errors_fatal: true # otherwise the members whose download succeeded would continue
-      register: __kong_due
-
-    - name: Refuse an upgrade that cannot reach the required version
-      ansible.builtin.assert:
-        that:
-          - not __kong_pin or __kong_target is match('([0-9]+:)?' ~ __kong_pin | regex_escape ~ '([^0-9]|$)')
-          - __kong_target | regex_search('[0-9]+[.][0-9]+') is version(__kong_oldest, '>=')
-        fail_msg: >-
-          nothing was upgraded: {{ 'kong_version is ' ~ __kong_pin if __kong_pin else 'Kong ' ~ __kong_oldest ~ ' or later is required' }}, but
-          {{ inventory_hostname }} has {{ __kong_host.versions.kong }} and its package repositories have no newer version that matches.
-          Each minor version has its own repository, and Kong cannot be downgraded
-        quiet: true
-      when: "'kong' in __kong_host.versions"
-      any_errors_fatal: true
+    - name: Download the pinned version
+      ansible.builtin.import_role:
+        name: holdfast.platform._common
+        tasks_from: fetch_pinned.yml
       vars:
-        __kong_target: "{{ __kong_due.packages | map('split', ' ') | map('last') | first | default(__kong_host.versions.kong) }}"
+        fetch_pinned_version: "{{ __kong_pin }}"
+        fetch_pinned_repository: "{{ __kong_repository }}"
+
+    - name: Refuse to install a version that is too old
+      ansible.builtin.assert:
+        that: item | split(' ') | last is version(__kong_oldest, '>=')
+        fail_msg: "nothing was upgraded: Kong {{ __kong_oldest }} or later is required. Set kong_version: each minor version has its own repository"
+        quiet: true
+      loop: "{{ fetch_pinned_result.packages }}"
+      any_errors_fatal: true
 
     - name: Upgrade each member in turn
       ansible.builtin.import_role:
