@@ -18,6 +18,7 @@ INTERMITTENT = {
     "holdfast_restore_tested_timestamp_seconds",
     "holdfast_rotation_started_timestamp_seconds",
     "holdfast_secret_due_seconds",
+    "otelcol_exporter_enqueue_failed_log_records",
     "otelcol_exporter_enqueue_failed_spans",
     "otelcol_exporter_send_failed_log_records",
     "otelcol_exporter_send_failed_spans",

@@ -18,6 +18,7 @@ groups:
             otelcol_exporter_send_failed_log_records
             or label_replace(otelcol_exporter_send_failed_spans, "kind", "sent spans", "", "")
             or label_replace(otelcol_exporter_enqueue_failed_spans, "kind", "queued spans", "", "")
+            or label_replace(otelcol_exporter_enqueue_failed_log_records, "kind", "queued logs", "", "")
             or otelcol_elasticsearch_docs_processed{error_type!="", http_response_status_code!="409"}
             or 0 * (up{job="collector"} == 1)
           )
