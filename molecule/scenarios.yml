@@ -18,7 +18,7 @@ scenarios:
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
-  loki: {minutes: 11, mirror: [collector], vendor: loki}
+  loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
   operations: {minutes: 28, mirror: *full}
   postgresql: {minutes: 26}

@@ -30,8 +30,8 @@
         quiet: true
 
     # The members differ during an upgrade.
-    - name: Choose the newest member's version
+    - name: Choose the newest member's version # noqa: var-naming[no-role-prefix]
       ansible.builtin.set_fact:
-        member_version_choice: >- # noqa: var-naming[no-role-prefix]
+        member_version_choice: >-
           {{ member_version_package ~ ('=' ~ (__common_versions | map('regex_findall', '[0-9]+') | map('map', 'int') | map('list')
           | zip(__common_versions) | max | last) if __common_versions else '') }}
