@@ -36,7 +36,9 @@ def test_each_member_is_upgraded_once_and_control_planes_go_first(
     tmp_path: Path, control_planes: list[str], expected: list[str]
 ) -> None:
     tasks = yaml.safe_load((ROOT / "roles/kong/tasks/upgrade.yml").read_text(encoding="utf-8"))
-    [rolling] = [task for block in tasks for task in block.get("block", ()) if "ansible.builtin.import_role" in task]
+    [rolling] = [
+        task for block in tasks for task in block.get("block", ()) if "upgrade_in_order_members" in task.get("vars", ())
+    ]
     record = {"content": "{{ upgrade_in_order_members | join(' ') }}", "dest": str(tmp_path / "order")}
     task = {"ansible.builtin.copy": record, "vars": rolling["vars"], "run_once": True}
     play = {"hosts": "kong", "gather_facts": False, "connection": "local", "tasks": [task]}
