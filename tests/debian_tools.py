@@ -15,10 +15,10 @@ import pytest
 CACHE = Path(__file__).parents[1] / ".cache"
 
 
-def tool(name: str, *packages: str) -> str:
+def tool(name: str, *packages: str, location: str = "usr/bin") -> str:
     """Return the path of the installed tool, or extract it from the first package that has it. Skips if none does."""
     binary = CACHE / name
-    if found := shutil.which(name) or (binary.is_file() and str(binary)):
+    if found := shutil.which(name) or shutil.which(f"/{location}/{name}") or (binary.is_file() and str(binary)):
         return found
     CACHE.mkdir(exist_ok=True)
     with TemporaryDirectory(dir=CACHE) as directory:
@@ -27,7 +27,7 @@ def tool(name: str, *packages: str) -> str:
             outcome = subprocess.run(argv, cwd=directory, capture_output=True, text=True, check=False)
             for archive in Path(directory).glob("*.deb"):
                 subprocess.run(["dpkg-deb", "-x", archive, directory], check=True)
-            if (unpacked := Path(directory, "usr/bin", name)).is_file():
+            if (unpacked := Path(directory, location, name)).is_file():
                 unpacked.replace(binary)
                 return str(binary)
     pytest.skip(f"{name} is not installed, and apt cannot download it: {outcome.stderr.strip()}")

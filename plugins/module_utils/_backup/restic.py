@@ -30,6 +30,11 @@ from typing import Any
 
 NOT_MY_TURN = 75  # exit status of a service's script when another member takes the backup (EX_TEMPFAIL)
 NO_REPOSITORY = 10  # restic's exit status (https://restic.readthedocs.io/en/stable/075_scripting.html#exit-codes)
+# Before 0.17, every error has status 1. Debian 12 has restic 0.14, and Ubuntu 24.04 has 0.16.
+NO_REPOSITORY_MESSAGE = "unable to open config file: Lstat: file does not exist"
+LOCKED_MESSAGE = "repository is already locked"
+LOCK_TIMEOUT, LOCK_INTERVAL = 60.0, 5.0
+CACHE = "/var/cache/holdfast/restic"
 MANIFEST = "manifest.json"
 TIMERS = Path("/etc/systemd/system")
 # As in the timer's service. A task inherits the PATH of sudo, which may omit the directories that roles install to.
@@ -203,20 +208,31 @@ def load(path: str) -> Settings:
 def restic(
     settings: Settings, repository: str, *arguments: str, timeout: float = 1800
 ) -> subprocess.CompletedProcess[str]:
-    """Run restic on one repository. The passphrase and the key are passed in files, never on the command line."""
+    """Run restic on one repository, waiting up to LOCK_TIMEOUT for another client's lock. Works with 0.14 and newer.
+
+    The passphrase and the key are passed in files, never on the command line.
+    """
+    url = settings.repositories[repository]
     argv = [
-        "restic", "--repo", settings.repositories[repository], "--password-file", settings.password_file,
-        "--option", f"sftp.args=-F {settings.ssh_config}", "--cache-dir", "/var/cache/holdfast/restic",
-        "--retry-lock", "1m", "--json", *arguments,
+        "restic", "--repo", url, "--password-file", settings.password_file, "--cache-dir", CACHE,
+        "--option", f"sftp.command=ssh -F {settings.ssh_config} -s -- {url.split(':')[1]} sftp", "--json", *arguments,
     ]  # fmt: skip
-    try:
-        return subprocess.run(
-            argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout, check=False
-        )
-    except FileNotFoundError:
-        raise BackupError("restic is not installed on this host") from None
-    except subprocess.TimeoutExpired:
-        raise BackupError(f"repository {repository}: restic {arguments[0]} timed out after {timeout:g} s") from None
+    deadline = time.monotonic() + LOCK_TIMEOUT
+    while True:
+        try:
+            done = subprocess.run(
+                argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout, check=False
+            )
+        except FileNotFoundError:
+            raise BackupError("restic is not installed on this host") from None
+        except subprocess.TimeoutExpired:
+            raise BackupError(f"repository {repository}: restic {arguments[0]} timed out after {timeout:g} s") from None
+        if done.returncode and NO_REPOSITORY_MESSAGE in done.stderr:
+            done.returncode = NO_REPOSITORY
+        # restic takes its lock before it writes anything, so the command is safe to repeat.
+        if not done.returncode or LOCKED_MESSAGE not in done.stderr or time.monotonic() >= deadline:
+            return done
+        time.sleep(LOCK_INTERVAL)
 
 
 def _check_result(done: subprocess.CompletedProcess[str], what: str) -> str:
@@ -417,14 +433,18 @@ def fetch(settings: Settings, backup: StoredBackup, place: Path, only: str = "")
         unfinished = place.with_name(f"{place.name}.part")
         shutil.rmtree(unfinished, ignore_errors=True)
         unfinished.mkdir(mode=0o700, parents=True)
-        source = f"{backup.id}:{settings.home / 'copy'}"
-        includes = [argument for name in (only, MANIFEST) for argument in ("--include", f"/{name}")] if only else []
+        source = settings.home / "copy"
+        includes = [f"--include={source / name}" for name in (only, MANIFEST)] if only else []
         target = ("--target", str(unfinished), "--verify", *includes)
         _check_result(
-            restic(settings, backup.repository, "--no-lock", "restore", source, *target), f"reading backup {backup}"
+            restic(settings, backup.repository, "--no-lock", "restore", backup.id, *target), f"reading backup {backup}"
         )
+        restored = unfinished / source.relative_to("/")
+        if not (restored / MANIFEST).is_file():
+            raise BackupError(f"backup {backup} does not contain {source / MANIFEST}")
         shutil.rmtree(place, ignore_errors=True)
-        unfinished.rename(place)
+        restored.rename(place)
+        shutil.rmtree(unfinished)
     manifest: dict[str, Any] = json.loads((place / MANIFEST).read_text(encoding="utf-8"))
     for name, file in manifest["files"].items():
         if only not in ("", name):
