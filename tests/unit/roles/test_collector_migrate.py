@@ -30,6 +30,9 @@ def state(tmp_path):
     (tmp_path / "receiver_filelog_a").write_bytes(zlib.decompress(base64.b64decode(OFFSETS)))
     (tmp_path / "receiver_journald_").write_bytes(script.database(b"journald.cursor", b"s=1;t=2"))
     (tmp_path / "exporter_loki__logs").write_bytes(b"queued")
+    # If only the file went, the next deployment would remove the empty directory and report a change.
+    (tmp_path / "metrics").mkdir()
+    (tmp_path / "metrics/collector.prom").write_text("otelcol_exporter_queue_size 1\n")
     return tmp_path
 
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 import base64
 import json
 import os
+import shutil
 import struct
 import sys
 from collections.abc import Callable, Iterator
@@ -159,7 +160,7 @@ def migrate(directory: Path) -> None:
     for path in sorted(directory.glob("receiver_filelog_*")):
         convert(path, path, offsets)
     convert(journal, directory / "migrated-cursor", cursor)
-    (directory / "metrics/collector.prom").unlink(missing_ok=True)
+    shutil.rmtree(directory / "metrics", ignore_errors=True)
     journal.unlink()
 
 
