@@ -61,6 +61,8 @@ jobs:
         include:
           - {scenario: smoke, distro: "app=debian-12,backup=debian-12"}
           - {scenario: full, distro: app=debian-12}
+          - {scenario: consul, distro: "debian-12,lock=debian-13"}
+          - {scenario: kubernetes_operations, distro: "control=debian-12,application=debian-12"}
           - {scenario: full, distro: app=ubuntu-24.04}
           - {scenario: full, distro: ubuntu-26.04}
     steps:

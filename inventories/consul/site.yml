@@ -1,5 +1,6 @@
 ---
 # Consul lab: a server in each of three zones, an application host and a backup store. See docs/site.md.
+# etcd, which holds the cluster lock, has its own hosts, so the others can run a distribution that is too old for it.
 plugin: holdfast.platform.site
 name: shop
 domain: consul.internal
@@ -13,8 +14,12 @@ zones:
 pools:
   data:
     tier: data
-    services: [etcd, consul]
+    services: [consul]
     generate: {zones: [a, b, c], per_zone: 1, first: 11}        # data-a1 is 10.79.1.11
+  lock:
+    tier: data
+    services: [etcd, consul_agent]
+    generate: {zones: [a, b, c], per_zone: 1, first: 21}        # lock-a1 is 10.79.1.21
   app:
     tier: app
     services: [consul_agent]

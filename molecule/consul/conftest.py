@@ -45,6 +45,11 @@ class Consul:
         """The management token."""
         return self.lab.secret("consul/management")
 
+    @cached_property
+    def etcd(self) -> set[str]:
+        """The etcd members, which register the service `etcd`."""
+        return set(self.lab.group("etcd"))
+
     def cli(self, command: str, host: str = MEMBERS[0], *, token: str | None = None, check: bool = True) -> str:
         """Run `consul` against the local server and return its output. Uses the management token by default."""
         environment = CLI_ENVIRONMENT.format(address="127.0.0.1")
@@ -76,6 +81,11 @@ class Consul:
     def resolve(self, name: str, host: str) -> set[str]:
         """Return the addresses that a name resolves to through a host's system resolver."""
         return {line.split()[0] for line in self.lab.run(host, f"getent ahostsv4 {name}", check=False).splitlines()}
+
+    def resolve_etcd(self, host: str) -> set[str]:
+        """Return the etcd members that a host finds in DNS."""
+        addresses = self.resolve("etcd.service.consul", host)
+        return {member for member in self.etcd if self.lab.address(member) in addresses}
 
 
 # Module scope, because a rotation changes the management token.

@@ -17,26 +17,18 @@ from tests.waiting import eventually
 HOSTS = (*MEMBERS, "app-c1", "backup-a1")
 
 
-def resolved_members(consul: Consul, service: str, host: str) -> set[str]:
-    """Return the members that a service name resolves to through a host's system resolver."""
-    lines = consul.lab.run(host, f"getent ahostsv4 {service}.service.consul || true").split("\n")
-    addresses = {line.split()[0] for line in lines if line}
-    return {member for member in MEMBERS if consul.lab.address(member) in addresses}
-
-
 @pytest.mark.contract
 def test_a_name_resolves_only_to_healthy_instances(consul: Consul) -> None:
     """Each service has its own health check, so stopping etcd does not affect the other services on the host."""
     for host in HOSTS:
-        assert resolved_members(consul, "etcd", host) == set(MEMBERS), host
-    consul.lab.run("data-c1", "systemctl stop etcd")
+        assert consul.resolve_etcd(host) == consul.etcd, host
+    stopped = max(consul.etcd)
+    consul.lab.run(stopped, "systemctl stop etcd")
     try:
-        eventually(
-            lambda: resolved_members(consul, "etcd", "app-c1") == {"data-a1", "data-b1"}, 30, "DNS omits data-c1"
-        )
+        eventually(lambda: consul.resolve_etcd("app-c1") == consul.etcd - {stopped}, 30, f"DNS omits {stopped}")
     finally:
-        consul.lab.run("data-c1", "systemctl start etcd")
-    eventually(lambda: resolved_members(consul, "etcd", "app-c1") == set(MEMBERS), 60, "DNS includes data-c1 again")
+        consul.lab.run(stopped, "systemctl start etcd")
+    eventually(lambda: consul.resolve_etcd("app-c1") == consul.etcd, 60, f"DNS includes {stopped} again")
 
 
 @pytest.mark.contract
@@ -46,7 +38,7 @@ def test_names_resolve_after_the_leader_is_killed(consul: Consul) -> None:
     try:
         for host in HOSTS:
             start = time.monotonic()
-            eventually(partial(resolved_members, consul, "etcd", host), 10, f"{host} resolves etcd", pause=0.1)
+            eventually(partial(consul.resolve_etcd, host), 10, f"{host} resolves etcd", pause=0.1)
             assert time.monotonic() - start < 5
     finally:
         consul.lab.run(leader, "systemctl start consul")
@@ -65,16 +57,14 @@ def test_other_names_resolve_while_the_forwarder_is_down(consul: Consul) -> None
         assert consul.lab.run("app-c1", f"{lookup} || true").split() == before.split()
     finally:
         consul.lab.run("app-c1", "systemctl start holdfast-consul-names")
-    eventually(lambda: resolved_members(consul, "etcd", "app-c1") == set(MEMBERS), 30, "Consul names resolve again")
+    eventually(lambda: consul.resolve_etcd("app-c1") == consul.etcd, 30, "Consul names resolve again")
 
 
 def test_resolv_conf_is_repaired(consul: Consul) -> None:
     lab, host = consul.lab, "app-c1"
     rewrite = "grep -v 127.0.0.55 /etc/resolv.conf > /etc/resolv.conf.dhcp; mv /etc/resolv.conf.dhcp /etc/resolv.conf"
     lab.run(host, rewrite)
-    eventually(
-        lambda: resolved_members(consul, "etcd", host) == set(MEMBERS), 10, "the host repairs the file by itself"
-    )
+    eventually(lambda: consul.resolve_etcd(host) == consul.etcd, 10, "the host repairs the file by itself")
     lab.run(host, f"systemctl stop holdfast-consul-resolver.path; {rewrite}; echo options rotate >> /etc/resolv.conf")
     try:
         failed = consul.play("verify", "--limit", host, tags="consul_names")
@@ -85,7 +75,7 @@ def test_resolv_conf_is_repaired(consul: Consul) -> None:
         assert lab.run(host, "head -1 /etc/resolv.conf") == "nameserver 127.0.0.55\n"
     finally:
         lab.run(host, "sed -i '/^options rotate$/d' /etc/resolv.conf; systemctl start holdfast-consul-resolver.path")
-    assert resolved_members(consul, "etcd", host) == set(MEMBERS)
+    assert consul.resolve_etcd(host) == consul.etcd
 
 
 def test_names_resolve_through_systemd_resolved(consul: Consul) -> None:
@@ -98,14 +88,12 @@ def test_names_resolve_through_systemd_resolved(consul: Consul) -> None:
         lab.run(
             host, "systemctl start systemd-resolved; ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf"
         )
-        assert not resolved_members(consul, "etcd", host)
+        assert not consul.resolve_etcd(host)
         assert_succeeded(consul.play("site", "--limit", host, tags="consul_names"))
-        eventually(
-            lambda: resolved_members(consul, "etcd", host) == set(MEMBERS), 10, "systemd-resolved queries the forwarder"
-        )
+        eventually(lambda: consul.resolve_etcd(host) == consul.etcd, 10, "systemd-resolved queries the forwarder")
         assert_succeeded(consul.play("verify", "--limit", host, tags="consul_names"))
     finally:
         lab.run(host, "DEBIAN_FRONTEND=noninteractive apt-get -qy purge systemd-resolved", timeout=180)
         lab.run(host, "rm -f /etc/resolv.conf; cat > /etc/resolv.conf; chmod 644 /etc/resolv.conf", before)
     assert_succeeded(consul.play("site", "--limit", host, tags="consul_names"))
-    assert resolved_members(consul, "etcd", host) == set(MEMBERS)
+    assert consul.resolve_etcd(host) == consul.etcd

@@ -95,6 +95,6 @@ def test_all_hosts_recover_after_a_power_failure(consul: Consul) -> None:
             lab.start(host)
     eventually(consul.is_healthy, 120, "all servers are voters again")
     eventually(lambda: consul.resolve("shop.service.consul", "app-c1") == {lab.address("app-c1")}, 120, "shop is back")
-    members = {lab.address(host) for host in MEMBERS}
+    members = {lab.address(host) for host in consul.etcd}
     for host in (*hosts, "backup-a1"):
         eventually(lambda host=host: consul.resolve("etcd.service.consul", host) == members, 60, "etcd is back")

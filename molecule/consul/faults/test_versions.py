@@ -25,7 +25,8 @@ from tests.waiting import eventually
 
 (LOCKED,) = lock.load().select(["consul"])
 NEXT = LOCKED.version[:-1] + str(int(LOCKED.version[-1]) + 1)
-HOSTS = (*MEMBERS, "app-c1")
+AGENTS = ("app-c1", "lock-a1", "lock-b1", "lock-c1")
+HOSTS = (*MEMBERS, *AGENTS)
 
 
 def lock_file_options(version: str, directory: Path) -> tuple[str, str]:
@@ -97,6 +98,6 @@ def test_servers_upgrade_first_and_an_interrupted_agent_upgrade_resumes(
     play = {"hosts": "consul_agent", "gather_facts": False, "become": True}
     (tmp_path / "play.yml").write_text(json.dumps([{**play, "tasks": [{"holdfast.platform.artifact": install}]}]))
     assert_succeeded(consul.lab.play(tmp_path / "play.yml", *upgrade))
-    assert running_versions(consul) == {**dict.fromkeys(MEMBERS, NEXT), "app-c1": LOCKED.version}
+    assert running_versions(consul) == {**dict.fromkeys(MEMBERS, NEXT), **dict.fromkeys(AGENTS, LOCKED.version)}
     assert_succeeded(consul.play("upgrade", *upgrade, tags="consul_agent"))
-    eventually(lambda: running_versions(consul) == dict.fromkeys(HOSTS, NEXT), 30, "the agent runs the new version")
+    eventually(lambda: running_versions(consul) == dict.fromkeys(HOSTS, NEXT), 30, "the agents run the new version")
