@@ -44,7 +44,9 @@ jobs:
         if: always()
         with:
           name: reports-${{ matrix.scenario }}
-          path: .cache/reports/*/*.xml
+          path: |
+            .cache/reports/*/*.xml
+            .cache/reports/*/journals
           include-hidden-files: true
 
   distribution:

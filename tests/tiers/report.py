@@ -11,6 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
+#: The subdirectory of a step's reports with the hosts' journals.
+JOURNALS = "journals"
+
 
 @dataclass(frozen=True)
 class Result:
@@ -50,7 +53,11 @@ def read(name: str, directory: Path, status: int, seconds: float) -> Result:
     if not (passed or failed or skipped):
         passed = 1
     skipped += _paragraphs(directory / "skipped.txt")
-    return Result(name, passed, failed, skipped, seconds, _coverage(directory / "coverage.cobertura"))
+    journals = directory / JOURNALS
+    note = (
+        f"the hosts' journals are in {journals}" if journals.is_dir() else _coverage(directory / "coverage.cobertura")
+    )
+    return Result(name, passed, failed, skipped, seconds, note)
 
 
 def _coverage(file: Path) -> str:
