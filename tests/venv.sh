@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Creates a virtual environment from pyproject.toml, using only this machine's Python interpreters and PyPI.
+# Creates a virtual environment from pyproject.toml, with a Python version that this machine has.
 #   tests/venv.sh pythons              list the installed versions, newest first
 #   tests/venv.sh python 3.x           print the interpreter of a version; fails if there is none
 #   tests/venv.sh make DIR GROUP [3.x] create DIR with a dependency group, for a version (default: the newest)
@@ -39,6 +39,22 @@ newest() {
     local found
     mapfile -t found < <(pythons)
     echo "${found[0]:-}"
+}
+
+# Print the interpreter to use in place of $1, which has version $2. pyenv builds without profile-guided optimization by default,
+# and Ansible, the linters and the tests then take about half as long again as on conda-forge's build.
+optimized() {
+    local prefix=$PWD/.cache/python-$2
+    if [[ $1 == */.pyenv/* ]] && command -v micromamba > /dev/null &&
+        "$1" -c 'import sys, sysconfig; sys.exit("--enable-optimizations" in sysconfig.get_config_var("CONFIG_ARGS"))'; then
+        if [ -e "$prefix/complete" ] || micromamba create --quiet --yes --prefix="$prefix" --channel=conda-forge "python=$2" >&2; then
+            touch "$prefix/complete"
+            set -- "$prefix/bin/python3"
+        else
+            echo "warning: using $1, which is slower" >&2
+        fi
+    fi
+    echo "$1"
 }
 
 # Run uv, installed from PyPI into its own virtual environment.
@@ -94,8 +110,8 @@ make_venv() {
     flock 9
     if fresh; then return; fi
     echo "creating $directory: $group on Python $version" >&2
-    if [ "$(cut -d ' ' -f 1 "$directory/.stamp" 2> /dev/null)" != "$python" ]; then
-        uv venv --quiet --clear --relocatable -p "$python" "$directory"
+    if [ "$(cut -d ' ' -f 1 "$directory/.stamp" 2> /dev/null)" != "$python" ] || [ ! -x "$directory/bin/python" ]; then
+        uv venv --quiet --clear --relocatable -p "$(optimized "$python" "$version")" "$directory"
     fi
     rm -f "$directory/.stamp"  # do not modify the stamp of hard-linked copies
     VIRTUAL_ENV=$directory uv pip install --quiet --exact --group "$group"
