@@ -6,3 +6,4 @@ minor_changes:
   - "``holdfast lab up --distro`` and ``DISTRO=`` select the distribution of lab hosts, also per pool."
 bugfixes:
   - The ``base`` role applies SSH settings on hosts with socket-activated SSH.
+  - The firewall of a Debian 13 host no longer crashes ``nft`` 1.0.6, which upstream's kube-proxy image uses.

@@ -20,9 +20,9 @@ from urllib.parse import unquote
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.archives import create_tar
 
-SUITE = "trixie"
-"""The newest Debian release on hosts. An nft older than the host's crashes on sets that the host's nft created, and
-kube-proxy and flannel share that network namespace (https://github.com/kubernetes/kubernetes/issues/136786)."""
+SUITE = "bookworm"
+"""The base of upstream's kube-proxy image, and the oldest release on hosts. Its nft crashes on sets that a newer one
+created in the same network namespace (https://github.com/kubernetes/kubernetes/issues/136786)."""
 KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
 MERGED = ("bin", "lib", "lib32", "lib64", "libx32", "sbin")
 """Directories that are symlinks into /usr (https://wiki.debian.org/UsrMerge). Packages may still use these paths."""

@@ -101,9 +101,9 @@ def test_apt_sources_use_the_machines_debian_mirrors() -> None:
     uris = ["https://deb.nodesource.com/node_20.x", "http://deb.example/debian/", "http://deb.example/debian-security/"]
     keys = "[signed-by=/usr/share/keyrings/debian-archive-keyring.gpg]"
     assert debian_tree.sources(uris).splitlines() == [
-        f"deb {keys} http://deb.example/debian/ trixie main",
-        f"deb {keys} http://deb.example/debian/ trixie-updates main",
-        f"deb {keys} http://deb.example/debian-security/ trixie-security main",
+        f"deb {keys} http://deb.example/debian/ bookworm main",
+        f"deb {keys} http://deb.example/debian/ bookworm-updates main",
+        f"deb {keys} http://deb.example/debian-security/ bookworm-security main",
     ]
     with pytest.raises(Failed, match="require a Debian mirror"):
         debian_tree.sources(uris[:1])
