@@ -69,7 +69,9 @@ def make_dry_run(make: list[str]) -> str:
 
 @cache
 def _dry_run(*make: str) -> str:
-    return subprocess.run(["make", "--dry-run", *make], cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    # MAKEFLAGS would pass on the variables of the make that runs the tests, such as ARGS.
+    argv = ["env", "--unset=MAKEFLAGS", "make", "--dry-run", "--no-print-directory", *make]
+    return subprocess.run(argv, cwd=ROOT, capture_output=True, text=True, check=True).stdout
 
 
 def playbook_command(words: list[str]) -> str:
