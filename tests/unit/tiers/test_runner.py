@@ -106,3 +106,9 @@ def test_concurrent_run_fails_on_the_lock_and_keeps_existing_reports(tmp_path):
         [result] = runner.run([step], tmp_path / "reports")
     assert (result.failed, state.exists()) == (["another run holds lab.lock"], True)
     assert [result.passed for result in runner.run([step], tmp_path / "reports")] == [1]
+
+
+def test_summary_table_points_to_saved_journals(tmp_path):
+    step = shell("lab", f"mkdir {REPORTS}/{report.JOURNALS}; false")
+    _, row, *_ = report.table(list(runner.run([step], tmp_path)), 1)
+    assert row.endswith(f"the hosts' journals are in {tmp_path}/lab/journals")
