@@ -90,6 +90,8 @@ def command(build: Build, artifact: Artifact, packages: Sequence[str], output: s
             "-trimpath",
             "-buildvcs=false",
         ],
+        # The linker discards debug information. Not generating it is faster, but changes a pinned binary's checksum.
+        *([] if build.sha256 else ["-gcflags=all=-dwarf=false"]),
         *([f"-tags={','.join(build.tags)}"] if build.tags else []),
         f"-ldflags={' '.join(['-s', '-w', '-buildid=', *stamps])}",
         f"-o={output}",
