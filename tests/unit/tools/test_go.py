@@ -45,6 +45,11 @@ def test_build_command_stamps_versions_and_trims_paths() -> None:
     assert "-trimpath" in argv
 
 
+def test_only_unpinned_builds_skip_debug_information() -> None:
+    flag = "-gcflags=all=-dwarf=false"
+    assert [flag in go.command(*recipe(name), ["."], "out/") for name in ("kubernetes", "etcd")] == [True, False]
+
+
 def test_build_environment_overrides_user_go_settings() -> None:
     user_environment = {"GOFLAGS": "-tags=x -p=1 -mod=vendor", "GOPRIVATE": "*", "GONOSUMDB": "*"}
     environment = go.environment("1.26.8", "arm64", user_environment)
