@@ -65,7 +65,7 @@ def assert_no_lost_writes(lab: RunningLab, names: list[str], host: str = "app-c1
     with ExitStack() as stack:
         for name in names:
             service = services.load(name, lab)
-            ledger = type("OwnLedger", (Ledger,), {"place": f"{Ledger.place}-{name}"})(lab, host, 10)
+            ledger = type("OwnLedger", (Ledger,), {"place": f"{Ledger.place}-{name}"})(lab, host, min(service.rate, 10))
             settings = service.prepare(host, run)
             journals.append((service, stack.enter_context(writing(ledger, service.client, settings, name))))
         time.sleep(3)

@@ -139,13 +139,14 @@ class Kubernetes(Service):
         return ""
 
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
+        """A long fault leaves thousands of ConfigMaps, which take longer to list than `KUBECTL` allows."""
         numbers = {}
         for host in self.members:
-            server_flag = f"--server=https://{self.lab.address(host)}:6443"
             command = (
-                f"{server_flag} -n {NAMESPACE} get configmaps -l run={run} -o jsonpath='{{.items[*].data.number}}'"
+                f"kubectl --kubeconfig /etc/kubernetes/admin.conf --server=https://{self.lab.address(host)}:6443"
+                f" -n {NAMESPACE} get configmaps -l run={run} -o jsonpath='{{.items[*].data.number}}'"
             )
-            numbers[host] = [int(number) for number in self.lab.run(host, f"{KUBECTL} {command}").split()]
+            numbers[host] = [int(number) for number in self.lab.run(host, command, timeout=180).split()]
         return numbers
 
 
