@@ -38,6 +38,11 @@ _KMSG = {"PathOnHost": "/dev/kmsg", "PathInContainer": "/dev/kmsg", "CgroupPermi
 """The kubelet exits without this device."""
 _SESSIONS = "[Slice]\nCPUWeight=25\n"
 """On a busy machine, a host's services come before Ansible's modules, which run in SSH sessions."""
+_CONTAINERD = """version = 3
+[plugins.'io.containerd.cri.v1.runtime']
+stats_collect_period = "10s"
+"""
+"""By default, containerd polls every container each second, which adds up when all nodes share one machine."""
 
 
 def cpu_share(cgroup_driver: str) -> dict[str, Any]:
@@ -162,6 +167,8 @@ def initial_files(host: Host, site: Site, proxy: str, authorized: str, key: tupl
         ("usr/lib/systemd/system/user.slice.d/lab.conf", _SESSIONS, 0o644, 0),
         ("home/deploy/.ssh/authorized_keys", authorized, 0o600, 1000),
     ]
+    if host.node:
+        files.append(("etc/containerd/conf.d/lab.toml", _CONTAINERD, 0o644, 0))
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as archive:
         for path, text, mode, owner in files:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import io
 import tarfile
+from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network
 
 import pytest
@@ -46,6 +47,13 @@ def test_only_the_cgroupfs_driver_gets_a_parent_that_is_not_a_slice() -> None:
 )
 def test_loopback_name_servers_are_skipped(files: list[str], servers: list[str]) -> None:
     assert hosts.name_servers(*files) == servers
+
+
+@pytest.mark.parametrize("node", [False, True])
+def test_only_kubernetes_nodes_get_the_containerd_settings(node: bool) -> None:
+    packed = hosts.initial_files(replace(HOST, node=node), SITE, "http://172.17.0.1:3143", "", ("", ""))
+    with tarfile.open(fileobj=io.BytesIO(packed)) as archive:
+        assert ("etc/containerd/conf.d/lab.toml" in archive.getnames()) == node
 
 
 def test_initial_files_have_hosts_entry_cache_address_and_private_modes() -> None:
