@@ -38,6 +38,9 @@ elasticsearch_transport_port: "{{ lookup('holdfast.platform.port', 'elasticsearc
 # Port of the metrics exporter, which runs only on sites with Prometheus.
 elasticsearch_metrics_port: "{{ lookup('holdfast.platform.port', 'elasticsearch', 'metrics') }}"
 
+# Whether the exporter also reports every index and shard. No built-in alert or dashboard needs these metrics, and they slow down scrapes of large clusters.
+elasticsearch_index_metrics: true
+
 # Memory and settings
 # -------------------
 # Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 uses Elasticsearch's automatic sizing (half of the memory, at

@@ -49,6 +49,11 @@ argument_specs:
         description: Port of the metrics exporter, which runs only on sites with Prometheus.
         type: int
         default: 9114
+      elasticsearch_index_metrics:
+        description: Whether the exporter also reports every index and shard. No built-in alert or dashboard needs these metrics,
+          and they slow down scrapes of large clusters.
+        type: bool
+        default: true
       elasticsearch_heap:
         description: Heap size, such as 8GiB; a bare number is in MiB. The host needs twice as much memory. 0 uses Elasticsearch's
           automatic sizing (half of the memory, at most 31 GiB), which suits dedicated hosts.

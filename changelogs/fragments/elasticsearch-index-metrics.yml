@@ -1,0 +1,3 @@
+---
+minor_changes:
+  - "``elasticsearch_index_metrics: false`` turns off the metrics of each index and shard."
