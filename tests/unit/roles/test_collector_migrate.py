@@ -63,3 +63,11 @@ def test_a_damaged_database_does_not_block_the_start(state, capsys):
     script.migrate(state)
     assert contents(state)["receiver_filelog_a"] == b""
     assert "receiver_filelog_a is unreadable" in capsys.readouterr().err
+
+
+def test_metrics_that_cannot_be_removed_are_reported_and_do_not_block_the_start(state, capsys):
+    (state / "metrics").rename(state / "elsewhere")
+    (state / "metrics").symlink_to("elsewhere")
+    script.migrate(state)
+    assert not (state / "receiver_journald_").exists()
+    assert "metrics has stale metrics" in capsys.readouterr().err

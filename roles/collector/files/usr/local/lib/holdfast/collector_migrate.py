@@ -147,6 +147,16 @@ def convert(source: Path, target: Path, conversion: Callable[[bytes], bytes]) ->
     staging.replace(target)
 
 
+def remove_metrics(directory: Path) -> None:
+    """Remove the old collector's metrics. A failure is logged, because it must not keep the new one from starting."""
+    try:
+        shutil.rmtree(directory)
+    except FileNotFoundError:
+        pass
+    except OSError as error:
+        print(f"{directory} has stale metrics and must be removed manually: {error}", file=sys.stderr)
+
+
 def migrate(directory: Path) -> None:
     """Convert the old state, if there is any. The journal receiver's database marks it, and is deleted last."""
     journal = directory / "receiver_journald_"
@@ -160,7 +170,7 @@ def migrate(directory: Path) -> None:
     for path in sorted(directory.glob("receiver_filelog_*")):
         convert(path, path, offsets)
     convert(journal, directory / "migrated-cursor", cursor)
-    shutil.rmtree(directory / "metrics", ignore_errors=True)
+    remove_metrics(directory / "metrics")
     journal.unlink()
 
 
