@@ -21,7 +21,8 @@ from tests.lab.machine import LabError
 from tests.waiting import eventually
 
 NAMESPACE = "holdfast-chaos"
-KUBECTL = "timeout 10 kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=8s"
+ADMIN = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
+KUBECTL = f"timeout 10 {ADMIN} --request-timeout=8s"
 PKI = "/etc/kubernetes/pki/etcd"
 #: Allowed cost of a zone failure (requirements, row K2): an etcd election plus the load balancer's detection time.
 ZONE = Limits(gap=5.0)
@@ -143,7 +144,7 @@ class Kubernetes(Service):
         numbers = {}
         for host in self.members:
             command = (
-                f"kubectl --kubeconfig /etc/kubernetes/admin.conf --server=https://{self.lab.address(host)}:6443"
+                f"{ADMIN} --server=https://{self.lab.address(host)}:6443"
                 f" -n {NAMESPACE} get configmaps -l run={run} -o jsonpath='{{.items[*].data.number}}'"
             )
             numbers[host] = [int(number) for number in self.lab.run(host, command, timeout=180).split()]
