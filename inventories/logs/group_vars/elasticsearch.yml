@@ -22,6 +22,3 @@ elasticsearch_cluster_settings:
   cluster.routing.allocation.disk.watermark.low: 150mb
   cluster.routing.allocation.disk.watermark.high: 100mb
   cluster.routing.allocation.disk.watermark.flood_stage: 50mb
-
-# The lab's server does not answer `GET /`, which version 1.10 of the exporter then repeats while it collects index metrics.
-elasticsearch_index_metrics: "{{ site_distribution | default('') != 'debian-testing' }}"

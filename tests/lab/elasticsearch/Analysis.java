@@ -19,6 +19,7 @@ import org.apache.lucene.analysis.pattern.PatternCaptureGroupTokenFilter;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.elasticsearch.cluster.metadata.IndexNameExpressionResolver;
 import org.elasticsearch.cluster.node.DiscoveryNodes;
+import org.elasticsearch.cluster.service.ClusterService;
 import org.elasticsearch.common.io.stream.NamedWriteableRegistry;
 import org.elasticsearch.common.settings.ClusterSettings;
 import org.elasticsearch.common.settings.IndexScopedSettings;
@@ -38,11 +39,19 @@ import org.elasticsearch.rest.RestHandler;
 
 /** Lab only: the text analysis that the security index needs. The full distribution provides it in analysis-common. */
 public final class Analysis extends Plugin implements ActionPlugin, AnalysisPlugin {
+    private ClusterService clusterService;
+
+    @Override
+    public List<Object> createComponents(PluginServices services) {
+        clusterService = services.clusterService();
+        return List.of();
+    }
+
     @Override
     public List<RestHandler> getRestHandlers(
         Settings settings, NamedWriteableRegistry registry, RestController controller, ClusterSettings cluster, IndexScopedSettings index,
         SettingsFilter filter, IndexNameExpressionResolver resolver, Supplier<DiscoveryNodes> nodes, Predicate<NodeFeature> features) {
-        return List.of(new Root());
+        return List.of(new Root(clusterService));
     }
 
     @Override

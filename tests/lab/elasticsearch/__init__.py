@@ -6,7 +6,7 @@
 Hosts install `elasticsearch` from a signed repository, with the paths, user and unit of the vendor's package. All lab
 workarounds are in this package: `limits.c` reports a higher open file limit than this machine allows, and
 `Analysis.java` adds the three text analysis components that the security index needs and the reduced server lacks.
-`Root.java` answers Jaeger's health check.
+`Root.java` answers `/`, for Jaeger and the exporter.
 """
 
 from __future__ import annotations
