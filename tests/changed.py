@@ -136,12 +136,25 @@ def uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
         yield from (f"roles/{name}" for name in yaml.safe_load(files.get(descriptor, "{}")).get("after", ()))
     if re.fullmatch("inventories/[^/]+/site.yml", path):
         yield from (f"roles/{name}/meta/service.yml" for name in site_services(path, files))
-    if re.fullmatch("molecule/[^/]+/converge.yml", path):
-        inventory = re.search(r"/inventories/(\w+)", files[path.replace("converge.yml", "molecule.yml")])
-        site = f"inventories/{inventory[1] if inventory else 'lab'}/site.yml"
+    if re.fullmatch(r"molecule/(?!shared/)[^/]+/\w+\.yml", path):
+        yield from scenario_uses(path, files)
+
+
+def scenario_uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
+    """List the site that a scenario's playbook deploys, and the other scenarios whose playbooks or tests it runs."""
+    text = files[path]
+    inventory = re.search(r"/inventories/(\w+)", files.get(f"{component(path)}/molecule.yml", ""))
+    site = f"inventories/{inventory[1] if inventory else 'lab'}/site.yml"
+    if path.endswith("/converge.yml"):
         yield site
         if "playbooks/site.yml" in text:
             yield from (f"roles/{name}" for name in site_services(site, files))
+    others = re.findall(r"\s\.\./(\w+)/", text)
+    for names in re.findall(r"testinfra_scenarios: \[(.*)\]", text):
+        others += re.findall(r"\w+", names)
+    if "testinfra_site: true" in text:
+        others += site_services(site, files)
+    yield from (f"molecule/{name}" for name in others)
 
 
 def site_services(site: str, files: Mapping[str, str]) -> Iterator[str]:

@@ -93,6 +93,20 @@ def test_change_selects_the_affected_scenarios(changed: str, scenarios: list[str
     assert list(find_affected([changed], FILES).scenarios) == scenarios
 
 
+@pytest.mark.parametrize(
+    "playbook",
+    [
+        "testinfra_scenarios: [other, cache]",
+        "testinfra_site: true",
+        "testinfra_directory: ../cache/tests/test_new.py",
+        "import_playbook: ../cache/verify.yml",
+    ],
+)
+def test_a_scenario_is_affected_by_the_tests_that_it_borrows(playbook: str) -> None:
+    files = FILES | {"molecule/whole/verify.yml": playbook}
+    assert list(find_affected(["molecule/cache/tests/test_new.py"], files).scenarios) == ["cache", "whole"]
+
+
 def test_selection_reason_is_the_shortest_dependency_path() -> None:
     changed = ["plugins/module_utils/_cache.py", "docs/site.md"]
     assert find_affected(changed, FILES).scenarios["cache"] == (
