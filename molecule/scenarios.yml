@@ -14,8 +14,10 @@ scenarios:
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
   kubernetes:
-    minutes: 51
+    minutes: 19
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
+  kubernetes_control_plane: {mirror: *kubernetes}
+  kubernetes_node: {mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
