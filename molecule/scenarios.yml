@@ -16,8 +16,8 @@ scenarios:
   kubernetes:
     minutes: 19
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
-  kubernetes_control_plane: {mirror: *kubernetes}
-  kubernetes_node: {mirror: *kubernetes}
+  kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
+  kubernetes_node: {minutes: 17, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
