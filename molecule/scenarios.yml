@@ -14,7 +14,7 @@ scenarios:
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
   kubernetes:
-    minutes: 19
+    minutes: 18
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
   kubernetes_node: {minutes: 17, mirror: *kubernetes}
