@@ -24,9 +24,11 @@ scenarios:
   nginx: {minutes: 5}
   operations: {minutes: 28, mirror: *full}
   postgresql: {minutes: 26}
+  postgresql_maintenance: {}
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 12}
+  reboot: {mirror: *full}
   redis: {minutes: 10}
   rotation: {minutes: 17}
   shared_hosts: {minutes: 12, mirror: *kubernetes}

@@ -1,5 +1,5 @@
 ---
-# The site `full`, operated with the `holdfast` command: status, switchover, restart, and a rolling reboot under writes.
+# The site `full`, operated with the `holdfast` command: status, backup list, connect, switchover and restart.
 scenario:
   name: operations
   test_sequence: [create, prepare, converge, side_effect, verify, destroy]

@@ -1,0 +1,12 @@
+---
+# Reboots of the site `full` with the `holdfast` command: refusals, and an interrupted rolling reboot under writes.
+scenario:
+  name: reboot
+  test_sequence: [create, prepare, converge, side_effect, verify, destroy]
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/full
+  env:
+    HOLDFAST_SITE: full
