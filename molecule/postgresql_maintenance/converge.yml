@@ -1,3 +1,0 @@
----
-- name: Converge the site
-  ansible.builtin.import_playbook: ../../playbooks/site.yml
