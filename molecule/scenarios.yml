@@ -5,7 +5,7 @@
 scenarios:
   alerts: {minutes: 13}
   base: {minutes: 7}
-  ca_rotation: {minutes: 18, mirror: &full [consul, collector]}
+  ca_rotation: {minutes: 32, mirror: &full [consul, collector]}
   consul: {minutes: 11, mirror: [consul]}
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 7}
@@ -22,14 +22,14 @@ scenarios:
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
-  operations: {minutes: 28, mirror: *full}
+  operations: {minutes: 27, mirror: *full}
   postgresql: {minutes: 26}
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 12}
-  reboot: {mirror: *full}
+  reboot: {minutes: 35, mirror: *full}
   redis: {minutes: 10}
-  rotation: {minutes: 17}
+  rotation: {minutes: 34}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {minutes: 33, mirror: *full}
   site_faults: {minutes: 26, mirror: *full}
