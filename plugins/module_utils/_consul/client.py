@@ -10,14 +10,13 @@ keeps hundreds of small requests cheap.
 from __future__ import annotations
 
 import contextlib
-import http.client
 import json
-import ssl
 from collections.abc import Mapping, Sequence
 from http import HTTPStatus
 from typing import Any
-from urllib.parse import quote, urlencode, urlsplit
+from urllib.parse import quote, urlencode
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Module options for connecting to the cluster; documented in the `consul` doc fragment.
@@ -61,16 +60,14 @@ class Client:
 
     def __init__(self, urls: Sequence[str], *, ca: str, token: str = "", timeout: float = 10) -> None:
         self.urls = list(urls)
-        self.ca, self.token, self.timeout = ca, token, timeout
-        self._open: dict[str, http.client.HTTPConnection] = {}
+        self.token, self.timeout = token, timeout
+        self._transport = rest.Transport(lambda: rest.tls_context(ca), keep_alive=True)
 
     def __enter__(self) -> Client:
         return self
 
     def __exit__(self, *_: object) -> None:
-        for connection in self._open.values():
-            connection.close()
-        self._open.clear()
+        self._transport.close()
 
     def get(self, where: str, *, absent: Any = None, **parameters: str) -> Any:
         """Send a GET request. Return `absent` if the object does not exist."""
@@ -101,91 +98,34 @@ class Client:
             raise
 
     def write(self, method: str, endpoint: str, body: Any = None, **parameters: str) -> Any:
-        """Send a write request. Raises Unsure if a server received the request but did not report the outcome."""
+        """Send a write request. Raises UnknownOutcome if a server received it but did not report the outcome."""
         return self._call(method, endpoint, body, parameters)
 
     def _call(self, method: str, endpoint: str, body: Any, parameters: Mapping[str, str]) -> Any:
         target = f"{endpoint}?{urlencode(parameters)}" if parameters else endpoint
         data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
-        reasons = []
-        for url in list(self.urls):
-            try:
-                result = self._send(url, method, target, data)
-            except _NotSentError as error:
-                reasons.append(f"{url}: {error}")
-                continue
-            except (OSError, http.client.HTTPException) as error:
-                self._disconnect(url)
-                if method != "GET":
-                    raise UnknownOutcome(
-                        f"consul {url} did not report the outcome of {method} {endpoint}: {error}"
-                    ) from error
-                reasons.append(f"{url}: {str(error) or type(error).__name__}")
-                continue
-            except Refused as refusal:
-                if refusal.status < HTTPStatus.INTERNAL_SERVER_ERROR or ACL_NOT_FOUND in str(refusal):
-                    raise
-                if NO_LEADER_ERROR not in str(refusal) and method != "GET":
-                    raise UnknownOutcome(f"{refusal}; the request may still have been applied") from refusal
-                reasons.append(str(refusal))
-                continue
-            self.urls.remove(url)
-            self.urls.insert(0, url)
-            return result
-        raise Unreachable(f"no Consul server could handle the request: {'; '.join(reasons)}")
+        try:
+            return rest.failover(
+                self.urls, lambda url: self._send(url, method, target, data), idempotent=method == "GET"
+            )
+        except rest.ResponseLostError as error:
+            raise UnknownOutcome(f"consul did not report the outcome of {method} {endpoint}: {error}") from error
+        except rest.UnavailableError as error:
+            raise Unreachable(f"no Consul server could handle the request: {error}") from error
 
     def _send(self, url: str, method: str, target: str, data: bytes | None) -> Any:
-        connection = self._connection(url)
+        """Send a request to one server. Raises Refused, or an error of `rest` if another server might succeed."""
         headers = {"X-Consul-Token": self.token} if self.token else {}
-        connection.request(method, target, data, headers)
-        response = connection.getresponse()
-        content = response.read()
+        status, _, content = self._transport.send(
+            url, target, method=method, data=data, headers=headers, timeout=self.timeout, idempotent=method == "GET"
+        )
         decoded: Any = content or None
         with contextlib.suppress(ValueError):
             decoded = json.loads(content)
-        if response.status >= HTTPStatus.BAD_REQUEST:
-            message = " ".join(content.decode(errors="replace").split())[:1000]
-            raise Refused(
-                f"consul {url} refused {method} {target.partition('?')[0]}: {message}", response.status, decoded
-            )
-        return decoded
-
-    def _connection(self, url: str) -> http.client.HTTPConnection:
-        """Return the open connection to a server, or a new one if the server has closed it."""
-        cached = self._open.get(url)
-        if cached and not _is_closed(cached):
-            return cached
-        self._disconnect(url)
-        host = urlsplit(url)
-        try:
-            tls = ssl.create_default_context(cafile=self.ca)
-            connection = http.client.HTTPSConnection(str(host.hostname), host.port, timeout=self.timeout, context=tls)
-            connection.connect()
-        except (OSError, ValueError) as error:
-            raise _NotSentError(str(error)) from error
-        self._open[url] = connection
-        return connection
-
-    def _disconnect(self, url: str) -> None:
-        connection = self._open.pop(url, None)
-        if connection:
-            connection.close()
-
-
-class _NotSentError(Exception):
-    """The connection failed, so the request was never sent."""
-
-
-def _is_closed(connection: http.client.HTTPConnection) -> bool:
-    """Return whether the server has closed an idle connection."""
-    if connection.sock is None:
-        return True
-    connection.sock.settimeout(0)
-    try:
-        return connection.sock.recv(1) == b""
-    except (BlockingIOError, ssl.SSLWantReadError):
-        return False
-    except OSError:
-        return True
-    finally:
-        connection.sock.settimeout(connection.timeout)
+        if status < HTTPStatus.BAD_REQUEST:
+            return decoded
+        message = " ".join(content.decode(errors="replace").split())[:1000]
+        refusal = f"consul {url} refused {method} {target.partition('?')[0]}: {message}"
+        if status < HTTPStatus.INTERNAL_SERVER_ERROR or ACL_NOT_FOUND in message:
+            raise Refused(refusal, status, decoded)
+        raise rest.UnreachableError(refusal) if NO_LEADER_ERROR in message else rest.ResponseLostError(refusal)

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import members
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import members, rest
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, Unreachable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -130,25 +130,23 @@ def read(
 
     method: must be idempotent, because the request may be repeated.
     """
-    deadline = time.monotonic() + retry_for
-    while True:
-        errors = []
-        for member in client.members:
-            try:
-                return client.request_member(member, endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
-            except Unreachable as error:
-                errors.append(str(error))
-            except Refused as refusal:
-                if refusal.status != HTTPStatus.SERVICE_UNAVAILABLE:
-                    raise
-                errors.append(str(refusal))
-        if time.monotonic() >= deadline:
-            raise Failed("; ".join(errors))
-        time.sleep(1)
+
+    def attempt(member: str) -> Any:
+        try:
+            return client.request_member(member, endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
+        except (Unreachable, Refused) as error:
+            if isinstance(error, Refused) and error.status != HTTPStatus.SERVICE_UNAVAILABLE:
+                raise
+            raise rest.UnreachableError(str(error)) from error
+
+    try:
+        return rest.failover(list(client.members), attempt, idempotent=True, retry_for=retry_for, sleep=time.sleep)
+    except rest.UnavailableError as error:
+        raise Failed(str(error)) from error
 
 
 def write(client: Client, endpoint: str, method: str, body: object = None) -> None:
-    """Send a write request to a member that has a master. Raises Failed, or Unsure if the response was lost."""
+    """Send a write request to a member that has a master. Raises Failed, or OutcomeUnknown if the response was lost."""
     available = serving(views(client))
     if not available:
         raise Failed("no Elasticsearch member has a master")

@@ -11,16 +11,15 @@ from __future__ import annotations
 import base64
 import contextlib
 import hmac
-import http.client
 import json
-import ssl
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
+from ssl import SSLContext
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
@@ -122,28 +121,8 @@ def decode_field(value: str) -> str:
 
 
 #: Read timeout in seconds for requests that involve passwords. Hashing one (bcrypt, --bcrypt-cost 10) takes about 50 ms
-#: of CPU, and several seconds under CPU contention.
+#: of CPU, and several seconds under CPU contention. An unreachable member still fails after the normal timeout.
 _AUTH_READ_TIMEOUT = 20.0
-
-
-class _Connection(http.client.HTTPSConnection):
-    """A connection whose read timeout is longer than its connect timeout."""
-
-    def connect(self) -> None:
-        super().connect()
-        self.sock.settimeout(max(self.timeout or 0, _AUTH_READ_TIMEOUT))
-
-
-class _AuthTimeoutHandler(urllib.request.HTTPSHandler):
-    """Allows a member time to hash a password. An unreachable member still fails after the normal connect timeout."""
-
-    def __init__(self, context: ssl.SSLContext) -> None:
-        super().__init__(context=context)
-        self.context = context
-
-    def https_open(self, req: urllib.request.Request) -> http.client.HTTPResponse:
-        kind = _Connection if "/v3/auth/" in req.full_url else http.client.HTTPSConnection
-        return self.do_open(kind, req, context=self.context)
 
 
 def sign_token(key: str, user: str) -> str:
@@ -181,41 +160,37 @@ class Client:
         self.timeout = timeout
         self.clock: Clock = REAL
         self._token: str | None = None
-        self._opener: urllib.request.OpenerDirector | None = None
+        self._transport = rest.Transport(self._tls_context, allow_http=True)
 
-    def _connect(self) -> urllib.request.OpenerDirector:
-        if self._opener is None:
-            ca, certificate, key = self.files
-            try:
-                tls = ssl.create_default_context(cafile=ca)
-                tls.load_cert_chain(certificate, key)
-            except (OSError, ssl.SSLError) as error:
-                raise Unreachable(f"cannot read the etcd client certificates ({ca}, {certificate}): {error}") from error
-            # Traffic between cluster members must not use an environment proxy.
-            self._opener = urllib.request.build_opener(
-                urllib.request.ProxyHandler({}), _AuthTimeoutHandler(context=tls)
-            )
-        return self._opener
+    def _tls_context(self) -> SSLContext:
+        ca, certificate, key = self.files
+        try:
+            return rest.tls_context(ca, certificate, key)
+        except OSError as error:
+            raise Unreachable(f"cannot read the etcd client certificates ({ca}, {certificate}): {error}") from error
 
     def _post_to(self, endpoint: str, path: str, body: Mapping[str, object]) -> dict[str, Any]:
-        headers = {"Content-Type": "application/json"}
-        if self._token:
-            headers["Authorization"] = self._token
-        request = urllib.request.Request(f"{endpoint}/v3/{path}", json.dumps(body).encode(), headers)  # noqa: S310
+        """Send a request to one member. Raises Refused, or an error of `rest`."""
+        status, _, content = self._transport.send(
+            endpoint,
+            f"/v3/{path}",
+            method="POST",
+            data=json.dumps(body).encode(),
+            headers={"Content-Type": "application/json", **({"Authorization": self._token} if self._token else {})},
+            timeout=self.timeout,
+            read_timeout=max(self.timeout, _AUTH_READ_TIMEOUT) if path.startswith("auth/") else None,
+        )
+        succeeded = status < HTTPStatus.MULTIPLE_CHOICES
         try:
-            with self._connect().open(request, timeout=self.timeout) as response:
-                return dict(json.load(response))
-        except urllib.error.HTTPError as error:
-            with error:
-                content = error.read().decode(errors="replace")
-            try:
-                detail = json.loads(content)
-            except ValueError:
-                detail = {"error": content, "code": -1}
-            raise Refused(
-                f"etcd {endpoint} refused {path}: {detail.get('error') or detail.get('message')}",
-                detail.get("code", -1),
-            ) from error
+            decoded = dict(json.loads(content))
+        except ValueError as error:
+            if succeeded:
+                raise rest.ResponseLostError(f"{endpoint}: {error}") from error
+            decoded = {"error": content.decode(errors="replace")}
+        if succeeded:
+            return decoded
+        message = decoded.get("error") or decoded.get("message")
+        raise Refused(f"etcd {endpoint} refused {path}: {message}", decoded.get("code", -1))
 
     def check_token_key(self, key: str, user: str) -> None:
         """Raise Refused with UNAUTHENTICATED if the first endpoint does not sign tokens with this key."""
@@ -225,8 +200,8 @@ class Client:
         except Refused as refusal:
             if "auth store is old" not in str(refusal):  # this error means that the signature was valid
                 raise
-        except (OSError, http.client.HTTPException, ValueError) as error:
-            raise Unreachable(f"{self.endpoints[0]}: {getattr(error, 'reason', error)}") from error
+        except (rest.UnreachableError, rest.TlsError) as error:
+            raise Unreachable(str(error)) from error
 
     def post(self, path: str, body: Mapping[str, object] | None = None, *, again: bool = True) -> dict[str, Any]:
         """Send a POST request to the first endpoint that responds.
@@ -236,41 +211,36 @@ class Client:
         a member restarts or when they expire; with `again`, the client then logs in once more. Raises OutcomeUnknown
         if a NON_IDEMPOTENT write reached a member that did not report the result.
         """
-        reasons = []
-        unavailable: Refused | None = None
-        for endpoint in list(self.endpoints):
-            once = False
-            try:
-                if self.user and self._token is None and path != "auth/authenticate":
-                    self._authenticate(endpoint)
-                once = path in NON_IDEMPOTENT
-                response = self._post_to(endpoint, path, body or {})
-            except Refused as refusal:
-                # "revision of auth store is old": the users have changed since the token was issued.
-                stale = refusal.code == UNAUTHENTICATED or "auth store is old" in str(refusal)
-                if stale and self._token and again:
-                    self._token = None
-                    return self.post(path, body, again=False)
-                if refusal.code not in (DEADLINE_EXCEEDED, UNAVAILABLE):
-                    raise
-                if once and not any(fragment in str(refusal) for fragment in _NOT_ATTEMPTED):
-                    raise OutcomeUnknown(f"{refusal}; the request may still have been applied") from refusal
-                unavailable = refusal
-                continue
-            except (OSError, http.client.HTTPException, ValueError) as error:
-                # urllib wraps errors that occur before the request is fully sent.
-                if once and not isinstance(error, urllib.error.URLError):
-                    raise OutcomeUnknown(
-                        f"etcd {endpoint} did not report whether {path} was applied: {error}"
-                    ) from error
-                reasons.append(f"{endpoint}: {getattr(error, 'reason', error)}")
-                continue
-            self.endpoints.remove(endpoint)
-            self.endpoints.insert(0, endpoint)
-            return response
-        if unavailable:
-            raise unavailable
-        raise Unreachable(f"no etcd member responded: {'; '.join(reasons)}")
+        try:
+            return rest.failover(
+                self.endpoints, lambda url: self._attempt(url, path, body or {}), idempotent=path not in NON_IDEMPOTENT
+            )
+        except Refused as refusal:
+            # "revision of auth store is old": the users have changed since the token was issued.
+            stale = refusal.code == UNAUTHENTICATED or "auth store is old" in str(refusal)
+            if not (stale and self._token and again):
+                raise
+            self._token = None
+            return self.post(path, body, again=False)
+        except rest.ResponseLostError as error:
+            raise OutcomeUnknown(f"etcd did not report whether {path} was applied: {error}") from error
+        except rest.UnavailableError as error:
+            refusals = [reason.__cause__ for reason in error.errors if isinstance(reason.__cause__, Refused)]
+            raise refusals[-1] if refusals else Unreachable(f"no etcd member responded: {error}") from None
+
+    def _attempt(self, endpoint: str, path: str, body: Mapping[str, object]) -> dict[str, Any]:
+        """Log in if necessary, and send the request. Raises an error of `rest` if another member might succeed."""
+        sent = False
+        try:
+            if self.user and self._token is None and path != "auth/authenticate":
+                self._authenticate(endpoint)
+            sent = True
+            return self._post_to(endpoint, path, body)
+        except (Refused, rest.ResponseLostError) as error:
+            if isinstance(error, Refused) and error.code not in (DEADLINE_EXCEEDED, UNAVAILABLE):
+                raise
+            attempted = sent and not any(fragment in str(error) for fragment in _NOT_ATTEMPTED)
+            raise (rest.ResponseLostError if attempted else rest.UnreachableError)(str(error)) from error
 
     def _authenticate(self, endpoint: str) -> None:
         try:

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-import http.client
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from typing import TypeVar
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
@@ -193,7 +193,7 @@ class Apply:
                 after = self._apply(path, manifest, dry_run=True)
             except ApiError as error:
                 namespace_key = Key("", "Namespace", "", key.namespace)
-                if error.status == http.client.NOT_FOUND and key.namespace and namespace_key in namespaces:
+                if error.status == HTTPStatus.NOT_FOUND and key.namespace and namespace_key in namespaces:
                     return _Change(manifest, resource, None, None)
                 problems.append(f"{key}: {error}")
                 return None
@@ -247,7 +247,7 @@ class Apply:
                     {**options, "preconditions": {"uid": live["metadata"]["uid"]}},
                 )
             except ApiError as error:
-                if error.status not in (http.client.NOT_FOUND, http.client.CONFLICT):  # already deleted or recreated
+                if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # already deleted or recreated
                     raise Failed(f"{key}: cannot be deleted: {error}") from error
 
     def wait(self, manifests: Sequence[object], seconds: float) -> list[str]:

@@ -9,14 +9,14 @@ The order of steps follows kubernetes.io, "Manual Rotation of CA Certificates".
 from __future__ import annotations
 
 import hashlib
-import http.client
-import ssl
 import tempfile
 from collections.abc import Iterable, Mapping
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate import trust as certificate_trust
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, trust
@@ -151,15 +151,18 @@ def trust_problems(
     authorities: private key and certificate in PEM, by secret name: ca, etcd_ca, front_proxy_ca. Each one signs a
     temporary client certificate for the check.
     """
-    api = ssl.create_default_context(cadata=trust.CA.read_text(encoding="utf-8"))
+    ca = trust.CA.read_text(encoding="utf-8")
+    url = f"https://[{address}]:{port}" if ":" in address else f"https://{address}:{port}"
 
     def accepts(name: str, pair: Path) -> bool:
         if name == "etcd_ca":
             return not certificate_trust.handshake(certificate_trust.Port("etcd", address, 2379), pair)
-        api.load_cert_chain(pair)
-        connection = http.client.HTTPSConnection(address, port, timeout=10, context=api)
-        connection.request("GET", "/api", headers={"X-Remote-User": "holdfast"} if name == "front_proxy_ca" else {})
-        return connection.getresponse().status != http.client.UNAUTHORIZED
+        api = rest.Transport(lambda: rest.tls_context(certificate=str(pair), ca_pem=ca))
+        headers = {"X-Remote-User": "holdfast"} if name == "front_proxy_ca" else {}
+        try:
+            return api.send(url, "/api", headers=headers, timeout=10).status != HTTPStatus.UNAUTHORIZED
+        except (rest.UnreachableError, rest.TlsError) as error:
+            raise Failed(str(error)) from error
 
     def poll() -> list[str]:
         wrong = [name for name, pair in pairs.items() if accepts(name, pair) != trusted]

@@ -1,14 +1,12 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A Kubernetes API client with TLS from a kubeconfig, one connection per thread, and descriptive errors."""
+"""A Kubernetes API client with TLS from a kubeconfig, reused connections, and descriptive errors."""
 
 from __future__ import annotations
 
 import base64
-import http.client
 import json
-import ssl
 import tempfile
 import threading
 import time
@@ -16,9 +14,12 @@ import urllib.parse
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
+from http import HTTPStatus
 from pathlib import Path
+from ssl import SSLContext, SSLError
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 Object = dict[str, Any]
@@ -118,7 +119,7 @@ def read_kubeconfig(path: str) -> Access:
 
 
 class Client:
-    """A thread-safe client for one API server; each thread has its own connection."""
+    """A thread-safe client for one API server."""
 
     def __init__(
         self,
@@ -129,10 +130,8 @@ class Client:
     ) -> None:
         """Set up the client without connecting. timeout: seconds per response; retry_for: seconds to keep retrying."""
         self.access, self.timeout, self._sleep, self.retry_for = access, timeout, sleep, retry_for
-        url = urllib.parse.urlsplit(access.server)
-        self._host, self._port = url.hostname or "", url.port or 443
-        self._context = tls_context(access)
-        self._local = threading.local()
+        context = tls_context(access)
+        self._transport = rest.Transport(lambda: context, keep_alive=True)
         self._lock = threading.Lock()
         self._served: dict[str, dict[str, Resource]] = {}
 
@@ -147,7 +146,7 @@ class Client:
         try:
             listed = self.request("GET", _root(api_version))["resources"]
         except ApiError as error:
-            if error.status == http.client.NOT_FOUND:
+            if error.status == HTTPStatus.NOT_FOUND:
                 return {}
             raise
         return {
@@ -161,7 +160,7 @@ class Client:
         try:
             return self.request("GET", path)
         except ApiError as error:
-            if error.status == http.client.NOT_FOUND:
+            if error.status == HTTPStatus.NOT_FOUND:
                 return None
             raise
 
@@ -180,7 +179,7 @@ class Client:
     ) -> Object:
         """Return the decoded response, retrying for a while if the server is busy or the connection fails.
 
-        Every request made here is idempotent: a read, an apply, or a delete by UID.
+        Every request must be safe to repeat, as are a read, an apply, a delete by UID and a create by name.
         Raises UnreachableError and ApiError.
         """
         url = f"{path}?{urllib.parse.urlencode(query)}" if query else path
@@ -202,7 +201,7 @@ class Client:
             try:
                 return self._send(method, url, data, content_type)
             except ApiError as api_error:
-                if api_error.status == http.client.FORBIDDEN and not ready:
+                if api_error.status == HTTPStatus.FORBIDDEN and not ready:
                     ready = self._is_ready()
                     if timed_out() and not ready:
                         raise UnreachableError(
@@ -210,11 +209,10 @@ class Client:
                         ) from api_error
                 elif api_error.status not in _BUSY or timed_out():
                     raise
-            except (OSError, http.client.HTTPException) as error:
-                self._local.connection = None
-                # A server that exits during the handshake raises a different SSLError than an untrusted one.
-                if isinstance(error, ssl.SSLCertVerificationError) or timed_out():
-                    raise UnreachableError(f"{self.access.server}: {str(error) or 'no response'}") from error
+            except (rest.UnreachableError, rest.TlsError) as error:
+                # Other TLS errors are retried, because a server may exit during the handshake.
+                if isinstance(error, rest.UntrustedError) or timed_out():
+                    raise UnreachableError(str(error)) from error
             self._sleep(pause)
             pause = min(2 * pause, 3.0)
 
@@ -222,26 +220,19 @@ class Client:
         """Return whether the server is ready. It denies requests during startup, but /readyz needs no permissions."""
         try:
             self._send("GET", "/readyz", None, JSON)
-        except (ApiError, OSError, http.client.HTTPException):
-            self._local.connection = None
+        except (ApiError, rest.UnreachableError, rest.TlsError):
             return False
         return True
 
     def _send(self, method: str, url: str, data: bytes | None, content_type: str) -> bytes:
-        connection: http.client.HTTPSConnection | None = getattr(self._local, "connection", None)
-        if connection is None:
-            connection = http.client.HTTPSConnection(
-                self._host, self._port, timeout=self.timeout, context=self._context
-            )
-            self._local.connection = connection
-        headers = {"Accept": f"{JSON}, */*;q=0.1", "Content-Type": content_type, "User-Agent": "holdfast"}
+        headers = {"Accept": f"{JSON}, */*;q=0.1", "Content-Type": content_type}
         if self.access.token:
             headers["Authorization"] = f"Bearer {self.access.token}"
-        connection.request(method, url, data, headers)
-        response = connection.getresponse()
-        text = response.read()
-        if response.status >= http.client.BAD_REQUEST:
-            raise _api_error(response.status, text)
+        status, _, text = self._transport.send(
+            self.access.server.rstrip("/"), url, method=method, data=data, headers=headers, timeout=self.timeout
+        )
+        if status >= HTTPStatus.BAD_REQUEST:
+            raise _api_error(status, text)
         return text
 
 
@@ -295,16 +286,15 @@ def _api_error(status: int, text: bytes) -> ApiError:
     return ApiError(message, status, reason)
 
 
-def tls_context(access: Access) -> ssl.SSLContext:
+def tls_context(access: Access) -> SSLContext:
     """Return a TLS context that verifies the server. Raises Failed for an invalid certificate or key."""
     try:
-        context = ssl.create_default_context(cadata=access.ca)
-        if access.certificate:
-            with tempfile.TemporaryDirectory(prefix="holdfast-kube-") as directory:  # ssl reads them from files only
-                pair = Path(directory, "client.pem")
-                pair.touch(mode=0o600)
-                pair.write_text(f"{access.certificate}\n{access.key}\n", encoding="utf-8")
-                context.load_cert_chain(pair)
-    except (ssl.SSLError, ValueError) as error:
+        if not access.certificate:
+            return rest.tls_context(ca_pem=access.ca)
+        with tempfile.TemporaryDirectory(prefix="holdfast-kube-") as directory:  # ssl reads them from files only
+            pair = Path(directory, "client.pem")
+            pair.touch(mode=0o600)
+            pair.write_text(f"{access.certificate}\n{access.key}\n", encoding="utf-8")
+            return rest.tls_context(certificate=str(pair), ca_pem=access.ca)
+    except (SSLError, ValueError) as error:
         raise Failed(f"{access.server}: the kubeconfig's CA, certificate or key is invalid: {error}") from error
-    return context

@@ -5,16 +5,16 @@
 
 from __future__ import annotations
 
-import http.client
 import random
 import socket
 import struct
-import urllib.parse
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
@@ -147,19 +147,11 @@ def _nodes_with_metrics(client: Client, expected: Sequence[str]) -> list[str] | 
 
 def probe_api_server(client: Client, url: str) -> str:
     """Probe one API server directly and return why it is not ready; empty if it is."""
-    parts = urllib.parse.urlsplit(url)
-    connection = http.client.HTTPSConnection(
-        parts.hostname or "", parts.port, timeout=5, context=kube.tls_context(client.access)
-    )
     try:
-        connection.request("GET", "/readyz")
-        response = connection.getresponse()
-        body = response.read().decode(errors="replace").strip()
-    except (OSError, http.client.HTTPException) as error:
-        return str(error) or "no response"
-    finally:
-        connection.close()
-    return "" if response.status == http.client.OK else body[:300] or f"HTTP {response.status}"
+        status, _, body = rest.Transport(lambda: kube.tls_context(client.access)).send(url, "/readyz")
+    except (rest.UnreachableError, rest.TlsError) as error:
+        return str(error).removeprefix(f"{url}: ")
+    return "" if status == HTTPStatus.OK else body.decode(errors="replace").strip()[:300] or f"HTTP {status}"
 
 
 def probe_dns(address: str, name: str) -> str:

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-import http.client
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -172,7 +172,7 @@ def reconcile(client: Client, name: str, wanted: NodeSpec, *, check: bool) -> tu
             return managed_view(live, live, wanted), _patch_node(client, live, wanted, check=check)
         except ApiError as error:
             tries -= 1
-            if error.status != http.client.CONFLICT or not tries:
+            if error.status != HTTPStatus.CONFLICT or not tries:
                 raise Failed(f"{name}: {error}") from error
 
 

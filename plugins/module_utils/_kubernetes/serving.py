@@ -5,16 +5,17 @@
 
 from __future__ import annotations
 
-import http.client
 import json
 import socket
 import ssl
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
@@ -95,7 +96,7 @@ def client_requester(client: Client) -> Requester:
         try:
             return client.request(method, path, body)
         except ApiError as error:
-            if error.status in (http.client.CONFLICT, http.client.NOT_FOUND):
+            if error.status in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
                 return None
             raise
 
@@ -112,7 +113,7 @@ def endpoint(node: Mapping[str, Any]) -> tuple[str, int] | None:
 
 def probe_kubelets(nodes: Iterable[Mapping[str, Any]], ca: str) -> ProbeResults:
     """Probe the kubelets of these Node objects. ca: the CA bundle in PEM."""
-    context = ssl.create_default_context(cadata=ca)
+    context = rest.tls_context(ca_pem=ca)
     node_list = list(nodes)
     with ThreadPoolExecutor(_CONCURRENCY) as pool:
         results = list(pool.map(lambda node: _probe_kubelet(endpoint(node), context), node_list))

@@ -9,6 +9,7 @@ Only this ring keeps a dead member indefinitely. The distributor, compactor and 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from http import HTTPStatus
 from typing import Any
 from urllib.parse import urlencode
 
@@ -109,5 +110,6 @@ class Ring:
         try:
             self.client.request(url, path, method="POST", timeout=30)
         except (rest.UnreachableError, rest.FailedError) as error:
-            return f" ({error})"
+            # The ring page confirms an action with a redirect to itself.
+            return "" if isinstance(error, rest.FailedError) and error.status == HTTPStatus.FOUND else f" ({error})"
         return ""

@@ -8,13 +8,17 @@ from __future__ import annotations
 import base64
 import json
 import ssl
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client, Resource
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.health import probe_api_server
+from tests.unit.plugins.conftest import Serve
 
 
 def document(user: dict[str, str], server: str = "https://127.0.0.1:6443") -> dict[str, Any]:
@@ -92,11 +96,27 @@ def test_unready_reason_comes_from_the_ready_condition(conditions: list[dict[str
     assert kube.not_ready_reason({"status": {"conditions": conditions}}) == reason
 
 
+def test_requests_share_a_connection_and_each_server_is_probed_directly(serve: Serve, certificate: Path) -> None:
+    server = serve({"/api": (200, b'{"kind": "APIVersions"}'), "/readyz": (200, b"ok")})
+    starting, dropping = serve({"/readyz": (500, b"[-]etcd failed\n")}), serve({"/readyz": (0, b"")})
+    pem = certificate.read_text()
+    client = Client(kube.Access(f"{server.url}/", pem, pem))
+    assert (client.get("/api"), client.get("/missing")) == ({"kind": "APIVersions"}, None)
+    assert server.connections == 1
+    assert [probe_api_server(client, each.url) for each in (server, starting, dropping)] == [
+        "",
+        "[-]etcd failed",
+        "Remote end closed connection without response",
+    ]
+
+
 def scripted(monkeypatch: pytest.MonkeyPatch, responses: list[Exception | bytes], **options: float) -> Client:
     """Return a client whose server gives these responses in order."""
 
     def respond(*_: object) -> bytes:
         found = responses.pop(0)
+        if isinstance(found, OSError):
+            raise rest._classify("https://127.0.0.1:1", found, sent=False)
         if isinstance(found, Exception):
             raise found
         return found
