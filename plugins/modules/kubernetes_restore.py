@@ -164,7 +164,7 @@ class Restore:
         if self.dry:
             return {"aside": str(self.plan.aside), "older_keys": False}
         static.stop(["etcd"], self.given["timeout"], kill=True)
-        kube_restore.swap(self.plan)
+        etcd_restore.exchange(self.plan)
         older = kube_restore.import_backup_keys(self.place / kube_restore.ENCRYPTION.name)
         static.restart("etcd")
         return {"aside": str(self.plan.aside), "older_keys": older}

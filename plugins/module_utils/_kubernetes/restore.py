@@ -76,11 +76,6 @@ def preflight_problems(copy: Path) -> list[str]:
     return reasons
 
 
-def swap(plan: restore.Plan) -> None:
-    """Move the old data aside and the restored data into place. Resumes if it was interrupted."""
-    restore.exchange(plan)
-
-
 def check_sole_survivor(own: Client, peers: Mapping[str, Client]) -> None:
     """Verify that this etcd member is the only survivor, or that its recovery was interrupted.
 
