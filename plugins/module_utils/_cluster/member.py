@@ -8,14 +8,10 @@
 
 from __future__ import annotations
 
-import base64
-import http.client
-import ssl
-import urllib.error
-import urllib.request
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
@@ -153,31 +149,13 @@ def require_running(units: Sequence[Unit]) -> None:
         raise Failed("\n".join(f"{name} was started but is not running: {last_log_lines(name)}" for name in stopped))
 
 
-def opener(ready: Ready) -> urllib.request.OpenerDirector:
-    """Build the opener for a readiness probe, with the member's TLS settings and without environment proxies."""
-    direct = urllib.request.ProxyHandler({})
-    if not ready.url.startswith("https:"):
-        return urllib.request.build_opener(direct)
-    settings = ssl.create_default_context(cafile=ready.ca)
-    if ready.certificate:
-        settings.load_cert_chain(ready.certificate, ready.key)
-    return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=settings))
-
-
 def probe(ready: Ready, timeout: float = 5) -> str:
     """Run the readiness probe once. Returns an empty string if the member is ready, otherwise the reason."""
+    transport = rest.Transport(lambda: rest.tls_context(ready.ca, ready.certificate, ready.key), allow_http=True)
     try:
-        request = urllib.request.Request(ready.url)  # noqa: S310 - the role supplies the URL
-        if ready.user:
-            pair = base64.b64encode(f"{ready.user}:{ready.password or ''}".encode()).decode()
-            request.add_unredirected_header("Authorization", f"Basic {pair}")
-        with opener(ready).open(request, timeout=timeout) as response:
-            status = response.status
-    except urllib.error.HTTPError as error:
-        status = error.code
-        error.close()
-    except (OSError, http.client.HTTPException, ValueError) as error:
-        return f"{ready.url}: {error}"
+        status = transport.status(ready.url, rest.basic_auth(ready.user, ready.password) if ready.user else {}, timeout)
+    except (rest.UnreachableError, rest.TlsError) as error:
+        return str(error)
     return "" if status in ready.statuses else f"{ready.url}: status {status}"
 
 

@@ -233,8 +233,8 @@ def test_probe_reports_connection_refused_and_timeout() -> None:
     ("ready", "reason"),
     [
         (Ready("nonsense"), "unknown url type"),
-        (Ready("https://127.0.0.1:1/", ca="/nowhere/ca.crt"), "No such file"),
-        (Ready("https://127.0.0.1:1/", certificate="/nowhere/etcd.crt"), "No such file"),
+        (Ready("https://127.0.0.1:1/", ca="/nowhere/ca.crt"), "does not exist"),
+        (Ready("https://127.0.0.1:1/", certificate="/nowhere/etcd.crt"), "does not exist"),
         (Ready("https://127.0.0.1:1/"), "refused"),
     ],
 )
