@@ -172,16 +172,17 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster 
     read,
     select_token,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import Plan, plan, render_diff
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import plan, render_diff
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Plan
 
 NAMES = {"type": "list", "elements": "str", "default": []}
 
 
 def reconcile(
     given: dict[str, Any], desired: model.DesiredState, warn: Callable[[str], None], *, check: bool
-) -> tuple[bool, Plan, list[str]]:
+) -> tuple[bool, Plan[model.Key], list[str]]:
     """Return whether the cluster exists, the plan that was applied, and descriptions of the other changes."""
     access = Access(given["ca"], given["tokens"])
     probe = partial(bootstrap.cluster_exists, given["members"], access)
@@ -198,11 +199,7 @@ def reconcile(
         acl_bootstrap = (
             ["bootstrap the ACL system"] if not check and bootstrap.authenticate(client, given["tokens"]) else []
         )
-        if check:
-            desired = state.with_bookkeeping(desired)
-            applied = plan(desired, state.read(client, desired))
-        else:
-            applied = state.reconcile(client, desired)
+        applied = state.reconcile(client, desired, check=check)
         other_changes = state.configure_autopilot(client, len(given["members"]), check=check)
         other_changes += state.reconcile_peerings(client, given["peers"], given["owner"], check=check)
         requests = state.plan_keyring(client, given["gossip"], given["former_gossip"])
@@ -259,14 +256,15 @@ def main() -> None:
         exists, applied, other_changes = reconcile(params, desired, module.warn, check=module.check_mode)
     except Failed as error:
         module.fail_json(msg=str(error))
-    for key in applied.kept:
+    kept = [str(key) for key in sorted(applied.kept)]
+    for key in kept:
         module.warn(f"{key} is no longer declared but was not deleted: it was modified outside Holdfast")
     module.exit_json(
-        changed=bool(applied.steps or other_changes),
+        changed=applied.due or bool(other_changes),
         formed=exists,
-        steps=[*other_changes, *(step.description for step in applied.steps)],
-        kept=[str(key) for key in applied.kept],
-        diff=render_diff(applied.steps),
+        steps=[*other_changes, *map(str, applied.changes)],
+        kept=kept,
+        diff=render_diff(applied.changes),
     )
 
 

@@ -134,7 +134,6 @@ left:
   returned: success
 """
 
-import json
 import shutil
 from collections.abc import Callable
 from functools import partial
@@ -199,14 +198,12 @@ def reconcile(given: dict[str, Any], warn: Callable[[str], None], *, check: bool
     else:
         changes = plan.plan(desired, {})
     steps = [*changes.steps, *(f"set the password of user {name}" for name in reset_users)]
-    before, after = (json.dumps(side, indent=1, sort_keys=True) + "\n" for side in (changes.before, changes.after))
-    kept = [plan.display_name(key) for key in changes.left]
     return {
         "changed": bool(steps) and (formed or check),
         "formed": formed,
         "steps": steps,
-        "left": kept,
-        "diff": {"before": before, "after": after},
+        "left": [plan.display_name(key) for key in changes.kept],
+        "diff": changes.diff,
     }
 
 

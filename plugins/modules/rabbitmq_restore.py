@@ -99,11 +99,8 @@ def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, ch
         current = {}  # a real run bootstraps the cluster first
     selection = select(backup, current)
     if selection.entries and not check:
-        sections: dict[str, list[dict[str, Any]]] = {}
-        for key, entry in selection.entries.items():
-            sections.setdefault(key[0], []).append(entry)
         with contextlib.suppress(OutcomeUnknown):  # the check below shows what was imported
-            rules.write(client, member, sections)
+            rules.write(client, member, selection.entries)
         existing = parse_definitions(rules.get_definitions(client, member))
         if missing := [describe(key) for key in selection.entries if key not in existing]:
             raise Failed(

@@ -108,8 +108,8 @@ left:
   returned: always
 """
 
-import contextlib
 import json
+from functools import partial
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -120,6 +120,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model, replicas
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.run import converge
 
 #: The first attempt normally applies everything. The others cover lost responses.
 ATTEMPTS = 3
@@ -131,11 +132,9 @@ def build_plan(client: rabbitmq.Client, member: str, params: dict[str, Any]) -> 
     desired |= {**model.parse_vhosts(json.loads(params["vhosts"])), **model.parse_users(params["users"])}
     passwords |= {str(user["name"]): user.get("password") for user in params["users"]}
     changes = rules.plan(desired, passwords, rules.get_definitions(client, member))
-    if changes.conflicts:
-        raise Failed("; ".join(changes.conflicts))
     node = params["nodes"].get(member, "")
     if params["only_degraded"]:
-        changes = rules.removals_of(changes, degraded(client, member, node) if changes.deletions else [])
+        changes = rules.removals_of(changes, degraded(client, member, node) if changes.removals else [])
     rules.keep_objects_in_use(client, member, node, changes, params["confirm_data_loss"])
     return changes
 
@@ -160,25 +159,20 @@ def reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
             return {"changed": True, "steps": [f"all declared objects, once RabbitMQ runs ({error})"], "left": []}
         raise Failed(str(error)) from error
     member = dict(zip(client.urls, client.members))[url]
-    changes = remaining = build_plan(client, member, given)
-    steps = list(changes.descriptions)
-    for _ in range(0 if check else ATTEMPTS):
-        if not remaining.has_changes:
-            break
-        with contextlib.suppress(OutcomeUnknown):  # the next read shows what was applied
-            rules.grant_access(client, member, given["user"], remaining)
-            rules.apply_plan(client, member, remaining)
-        remaining = build_plan(client, member, given)
-        steps += remaining.descriptions  # such as a queue whose only consumer was a shovel that was just deleted
-    if remaining.has_changes and not check:
-        pending = "; ".join(remaining.descriptions[:10]) or f"global parameter {rules.LEDGER}"
-        raise Failed(f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log on {member}")
-    difference = {"before": "\n".join([*changes.before, ""]), "after": "\n".join([*changes.after, ""])}
+
+    def explain(remaining: rules.Plan, _error: str) -> str:
+        pending = "; ".join(remaining.steps[:10]) or f"global parameter {rules.LEDGER}"
+        return f"these changes had no effect after {ATTEMPTS} attempts: {pending}. Check the log on {member}"
+
+    # Not strict: a later plan may have new steps, such as a queue whose only consumer was a shovel that is now deleted.
+    plan, send = partial(build_plan, client, member, given), partial(rules.apply_plan, client, member, given["user"])
+    plans = converge(plan, send, check=check, lost=OutcomeUnknown, attempts=ATTEMPTS, strict=False, explain=explain)
+    reason = "is no longer declared, but was kept because it was modified manually"
     return {
-        "changed": changes.has_changes,
-        "steps": list(dict.fromkeys(steps)),
-        "left": changes.kept + remaining.spared,
-        "diff": difference,
+        "changed": plans[0].due,
+        "steps": list(dict.fromkeys(step for changes in plans for step in changes.steps)),
+        "left": [f"{model.describe(key)} {reason}" for key in plans[0].kept] + plans[-1].spared,
+        "diff": rules.render_diff(plans[0]),
     }
 
 

@@ -95,7 +95,7 @@ def converge(client: Client, declared: Mapping[str, Any], passwords: Mapping[str
     desired = plan.declared(declared)
     state.reconcile(client, MEMBER, desired, passwords or {}, owner=OWNER)
     again, outdated = state.reconcile(client, MEMBER, desired, passwords or {}, owner=OWNER)
-    assert (again.steps, again.left, list(outdated)) == ([], [], [])
+    assert (again.steps, again.kept, list(outdated)) == ([], [], [])
     return state.read(client, MEMBER, {(section, ""): None for section in declared})
 
 

@@ -12,7 +12,6 @@ site stores the markers of all its queries.
 
 from __future__ import annotations
 
-import hashlib
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -21,6 +20,7 @@ from typing import Any, NamedTuple
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, kv_export
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.ledger import fingerprint
 
 Spec = Mapping[str, Any]
 
@@ -72,14 +72,9 @@ class DesiredState:
     bodies: Mapping[Key, Spec] = field(default_factory=dict)
 
 
-def digest(spec: Spec, length: int = 12) -> str:
-    """Return a short digest of a spec, independent of key order."""
-    return hashlib.sha256(json.dumps(spec, sort_keys=True).encode()).hexdigest()[:length]
-
-
 def flags(owner: str, name: str, value: str) -> int:
     """Return the flags that mark a key as declared by the site. They use 48 bits, which any JSON parser preserves."""
-    return int(digest({"owner": owner, "key": name, "value": value}), 16) or 1
+    return int(fingerprint({"owner": owner, "key": name, "value": value}), 16) or 1
 
 
 def add_marker(key: Key, spec: Spec, owner: str) -> Spec:
@@ -87,11 +82,11 @@ def add_marker(key: Key, spec: Spec, owner: str) -> Spec:
     if key.kind == "kv":
         return {**spec, "Flags": flags(owner, key.name, spec["Value"])}
     if key.kind in ("policy", "role", "token"):
-        text = f"{spec.get('Description', '')} [holdfast {owner} {digest(spec)}]".lstrip()
+        text = f"{spec.get('Description', '')} [holdfast {owner} {fingerprint(spec)}]".lstrip()
         return {**spec, "Description": text}
     if key.kind == "query":
-        return {**spec, "Mark": f"{owner} {digest(spec)}"}
-    return {**spec, "Meta": {**spec.get("Meta", {}), "holdfast": f"{owner} {digest(spec)}"}}
+        return {**spec, "Mark": f"{owner} {fingerprint(spec)}"}
+    return {**spec, "Meta": {**spec.get("Meta", {}), "holdfast": f"{owner} {fingerprint(spec)}"}}
 
 
 def split_marker(key: Key, spec: Spec) -> tuple[Spec, str]:
@@ -108,11 +103,6 @@ def split_marker(key: Key, spec: Spec) -> tuple[Spec, str]:
     unmarked["Meta"] = dict(unmarked.get("Meta", {}))
     mark = str(unmarked["Meta"].pop("holdfast", ""))
     return entries.normalized(unmarked), mark.partition(" ")[0]
-
-
-def has_marker(key: Key, spec: Spec, owner: str) -> bool:
-    """Return whether the object has this site's marker, even if it was modified. A modified key has no marker."""
-    return is_unmodified(key, spec, owner) if key.kind == "kv" else split_marker(key, spec)[1] == owner
 
 
 def is_unmodified(key: Key, spec: Spec, owner: str) -> bool:

@@ -16,30 +16,21 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
+from functools import partial
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, keyring
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, keyring, model
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
     Client,
     Refused,
     UnknownOutcome,
     path,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import (
-    ENTRY_KINDS,
-    DesiredState,
-    Key,
-    Spec,
-    add_marker,
-    drop_empty,
-    encoded,
-    entry_key,
-    is_unmodified,
-    printable,
-    split_marker,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, Plan, Step, plan
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import DesiredState, Key, Spec
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, plan
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import run
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Plan
 
 #: Transaction limits: operations (agent/txn_endpoint.go), leaving one for the history entry, and bytes.
 MAX_TXN_OPERATIONS, MAX_TXN_BYTES = 127, 400 * 1024
@@ -78,28 +69,14 @@ def with_bookkeeping(desired: DesiredState) -> DesiredState:
         },
     }
     specs = {
-        key: add_marker(key, {"Value": json.dumps(value)}, desired.owner) for key, value in records.items() if value
+        key: model.add_marker(key, {"Value": json.dumps(value)}, desired.owner)
+        for key, value in records.items()
+        if value
     }
     return replace(desired, forms={**desired.forms, **specs})
 
 
 # Reading
-
-
-def read(client: Client, desired: DesiredState) -> dict[Key, LiveObject]:
-    """Read the live objects that the site declares or may have declared earlier. Raises Failed."""
-    live = dict(_policies(client, desired))
-    for role in client.get(path("acl/roles")) or ():
-        live[Key("role", role["Name"])] = LiveObject(normalize_grants(role), role["ID"])
-    live.update(_tokens(client, desired))
-    for kind in dict.fromkeys((*ENTRY_KINDS, *(key.kind for key in desired.forms if "-" in key.kind))):
-        for item in client.get(path("config", kind), absent=()) or ():
-            live[entry_key(item)] = LiveObject(entries.normalized(item), str(item["ModifyIndex"]))
-    live.update(_keys(client, desired))
-    markers = query_markers(live, desired.owner)
-    if markers or any(key.kind == "query" for key in desired.forms):
-        live.update(_queries(client, markers))
-    return live
 
 
 def policy_hash(name: str, spec: Spec) -> str:
@@ -113,11 +90,11 @@ def _policies(client: Client, desired: DesiredState) -> Iterator[tuple[Key, Live
     for item in client.get(path("acl/policies")) or ():
         key = Key("policy", item["Name"])
         spec = desired.forms.get(key)
-        if spec is None and split_marker(key, {"Description": item["Description"]})[1] != desired.owner:
+        if spec is None and model.split_marker(key, {"Description": item["Description"]})[1] != desired.owner:
             continue
         if spec is None or item.get("Hash") != policy_hash(key.name, spec):
             policy = client.get(path("acl/policy", item["ID"]))
-            spec = drop_empty({name: policy.get(name) for name in ("Description", "Rules", "Datacenters")})
+            spec = model.drop_empty({name: policy.get(name) for name in ("Description", "Rules", "Datacenters")})
         yield key, LiveObject(spec, item["ID"])
 
 
@@ -130,7 +107,17 @@ def normalize_grants(acl: Mapping[str, Any]) -> Spec:
         )
         for kind, label in _LINKS.items()
     }
-    return dict(drop_empty({"Description": acl.get("Description"), **links}))
+    return dict(model.drop_empty({"Description": acl.get("Description"), **links}))
+
+
+def _roles(client: Client) -> Iterator[tuple[Key, LiveObject]]:
+    for role in client.get(path("acl/roles")) or ():
+        yield Key("role", role["Name"]), LiveObject(normalize_grants(role), role["ID"])
+
+
+def _entries(client: Client, kind: str, _live: object) -> Iterator[tuple[Key, LiveObject]]:
+    for item in client.get(path("config", kind), absent=()) or ():
+        yield model.entry_key(item), LiveObject(entries.normalized(item), str(item["ModifyIndex"]))
 
 
 def _tokens(client: Client, desired: DesiredState) -> Iterator[tuple[Key, LiveObject]]:
@@ -149,7 +136,7 @@ def _keys(client: Client, desired: DesiredState) -> Iterator[tuple[Key, LiveObje
     yield from stored
     prefixes = {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
     for key, existing in stored:
-        if key == prefix_list and is_unmodified(prefix_list, existing.form, desired.owner):
+        if key == prefix_list and model.is_unmodified(prefix_list, existing.form, desired.owner):
             prefixes.update(json.loads(existing.form["Value"]))
     for prefix in sorted(prefixes):
         yield from map(_key, client.get(path("kv", prefix), absent=()))  # a top-level key
@@ -162,19 +149,20 @@ def query_markers(live: Mapping[Key, LiveObject], owner: str) -> dict[str, str]:
     existing = live.get(query_markers_key(owner))
     return (
         dict(json.loads(existing.form["Value"]))
-        if existing and is_unmodified(query_markers_key(owner), existing.form, owner)
+        if existing and model.is_unmodified(query_markers_key(owner), existing.form, owner)
         else {}
     )
 
 
-def _queries(client: Client, markers: Mapping[str, str]) -> Iterator[tuple[Key, LiveObject]]:
-    """Yield the prepared queries with their markers."""
+def _queries(client: Client, desired: DesiredState, live: Mapping[Key, LiveObject]) -> Iterator[tuple[Key, LiveObject]]:
+    """Yield the prepared queries with their markers, if the site has or had any."""
+    markers = query_markers(live, desired.owner)
+    if not markers and not any(key.kind == "query" for key in desired.forms):
+        return
     for item in client.get(path("query")) or ():
         spec = {name: item.get(name) for name in ("Name", "Service", "DNS", "Template")}
-        yield (
-            Key("query", item["Name"]),
-            LiveObject(drop_empty({**spec, "Mark": markers.get(item["Name"])}), item["ID"]),
-        )
+        marked = model.drop_empty({**spec, "Mark": markers.get(item["Name"])})
+        yield Key("query", item["Name"]), LiveObject(marked, item["ID"])
 
 
 def _key(item: Mapping[str, Any]) -> tuple[Key, LiveObject]:
@@ -185,22 +173,22 @@ def _key(item: Mapping[str, Any]) -> tuple[Key, LiveObject]:
 # Writing
 
 
-def operation(step: Step) -> dict[str, Any]:
+def operation(step: Change[Key]) -> dict[str, Any]:
     """Return the transaction operation for a key change."""
     kv_operation: dict[str, Any] = {
-        "Verb": "delete-cas" if step.form is None else "cas",
+        "Verb": "delete-cas" if step.desired is None else "cas",
         "Key": step.key.name,
         "Index": int(step.current.handle) if step.current else 0,
     }
-    if step.form is not None:
-        kv_operation["Value"] = base64.b64encode(encoded(step.form["Value"])).decode()
-        kv_operation["Flags"] = step.form["Flags"]
+    if step.desired is not None:
+        kv_operation["Value"] = base64.b64encode(model.encoded(step.desired["Value"])).decode()
+        kv_operation["Flags"] = step.desired["Flags"]
     return {"KV": kv_operation}
 
 
-def batches(steps: Iterable[Step]) -> Iterator[list[Step]]:
+def batches(steps: Iterable[Change[Key]]) -> Iterator[list[Change[Key]]]:
     """Split key changes into batches. Each batch is one atomic transaction."""
-    batch: list[Step] = []
+    batch: list[Change[Key]] = []
     size = 0
     for step in steps:
         weight = len(json.dumps(operation(step)))
@@ -213,15 +201,15 @@ def batches(steps: Iterable[Step]) -> Iterator[list[Step]]:
         yield batch
 
 
-def history_operations(steps: Iterable[Step], desired: DesiredState) -> list[dict[str, Any]]:
+def history_operations(steps: Iterable[Change[Key]], desired: DesiredState) -> list[dict[str, Any]]:
     """Return the operation that writes a transaction's history entry; empty if only bookkeeping keys change."""
 
     def value(item: Spec | None) -> str | None:
-        return None if item is None else printable(item["Value"][:HISTORY_VALUE_LENGTH])
+        return None if item is None else model.printable(item["Value"][:HISTORY_VALUE_LENGTH])
 
     bookkeeping = (prefix_list_key(desired.owner), query_markers_key(desired.owner))
     changes = {
-        step.key.name: {"before": value(step.current.form if step.current else None), "after": value(step.form)}
+        step.key.name: {"before": value(step.current.form if step.current else None), "after": value(step.desired)}
         for step in steps
         if step.key not in bookkeeping
     }
@@ -239,13 +227,13 @@ def prune_history(client: Client, owner: str) -> None:
         client.write("DELETE", path("kv", name))
 
 
-def _write_acl(client: Client, step: Step, desired: DesiredState) -> None:
+def _write_acl(client: Client, desired: DesiredState, step: Change[Key]) -> None:
     collection = f"acl/{step.key.kind}"
     endpoint = path(collection, step.current.handle) if step.current else path(collection)
-    if step.form is None:
+    if step.desired is None:
         client.write("DELETE", endpoint)
         return
-    body = dict(step.form)
+    body = dict(step.desired)
     if step.key.kind != "token":
         body["Name"] = step.key.name
     elif not step.current:
@@ -253,83 +241,84 @@ def _write_acl(client: Client, step: Step, desired: DesiredState) -> None:
     client.write("PUT", endpoint, body)
 
 
-def _write_query(client: Client, step: Step) -> None:
+def _write_query(client: Client, step: Change[Key]) -> None:
     endpoint = path("query", step.current.handle) if step.current else path("query")
-    body = {name: value for name, value in step.form.items() if name != "Mark"} if step.form else None
+    body = {name: value for name, value in step.desired.items() if name != "Mark"} if step.desired else None
     client.write("DELETE" if body is None else "PUT" if step.current else "POST", endpoint, body)
 
 
-def _write_entry(client: Client, step: Step, desired: DesiredState) -> None:
+def _write_entry(client: Client, desired: DesiredState, conflicts: list[str], step: Change[Key]) -> None:
+    """Write or delete a configuration entry, which Consul validates against the others.
+
+    One that conflicts is added to `conflicts` and waits for the next round, since a later step may change or remove the
+    other entry.
+    """
     index = step.current.handle if step.current else "0"
-    if step.form is None:
-        succeeded = client.write("DELETE", path("config", *step.key), cas=index)
-    else:
-        succeeded = client.write("PUT", path("config"), desired.bodies[step.key], cas=index)
+    try:
+        if step.desired is None:
+            succeeded = client.write("DELETE", path("config", *step.key), cas=index)
+        else:
+            succeeded = client.write("PUT", path("config"), desired.bodies[step.key], cas=index)
+    except UnknownOutcome as error:
+        if not _CONFLICT.search(str(error)):
+            raise
+        conflicts.append(f"{step}: {error.__cause__}")
+        return
     if succeeded is False:
         raise UnknownOutcome("the entry was modified concurrently")
 
 
-def apply_steps(client: Client, steps: Sequence[Step], desired: DesiredState) -> None:
-    """Apply the steps. Raises UnknownOutcome if the state must be planned again, or Failed if Consul rejects a step.
-
-    Consul validates each configuration entry against the others. One that conflicts waits for the next round, since a
-    later step may change or remove the other entry.
-    """
-    conflicts = []
-    for step in steps:
-        try:
-            if step.key.kind in ("policy", "role", "token"):
-                _write_acl(client, step, desired)
-            elif step.key.kind == "query":
-                _write_query(client, step)
-            elif step.key.kind != "kv":
-                _write_entry(client, step, desired)
-        except Refused as refusal:
-            raise Failed(f"{step.description}: {refusal}") from refusal
-        except UnknownOutcome as error:
-            if not _CONFLICT.search(str(error)):
-                raise UnknownOutcome(f"{step.description}: {error}") from error
-            conflicts.append(f"{step.description}: {error.__cause__}")
-    if conflicts:
-        raise UnknownOutcome("; ".join(conflicts))
+def _write_keys(client: Client, desired: DesiredState, steps: Sequence[Change[Key]]) -> None:
     # The prefix list must cover every prefix with keys of the site: add new prefixes first, and drop old ones last.
     prefix_list = prefix_list_key(desired.owner)
-    keys = [step for step in steps if step.key.kind == "kv"]
-    for batch in batches(sorted(keys, key=lambda step: (step.form is not None, step.key != prefix_list))):
+    for batch in batches(sorted(steps, key=lambda step: (step.desired is not None, step.key != prefix_list))):
         try:
             client.write("PUT", path("txn"), [*map(operation, batch), *history_operations(batch, desired)])
         except Refused as refusal:
             if "index is stale" in str(refusal) or "doesn't exist" in str(refusal):
                 raise UnknownOutcome(str(refusal)) from refusal
             raise
-    if keys:
+    if steps:
         prune_history(client, desired.owner)
 
 
-def reconcile(client: Client, desired: DesiredState) -> Plan:
-    """Apply the necessary changes and verify the result. Returns the plan that was applied."""
-    desired = with_bookkeeping(desired)
-    initial = pending = plan(desired, read(client, desired))
-    last_error = ""
-    for _ in range(MAX_ROUNDS):
-        if not pending.steps:
-            break
-        try:
-            apply_steps(client, pending.steps, desired)
-        except UnknownOutcome as error:
-            last_error = str(error)
-        else:
-            last_error = ""
-        pending = plan(desired, read(client, desired))
-        if pending.steps and not last_error:
-            differing = ", ".join(str(step.key) for step in pending.steps[:5])
-            raise Failed(
-                f"the object in Consul differs from its declaration after the write: {differing}. Declare it as Consul "
-                "prints it (`consul config read`), or check for another writer"
-            )
-    if pending.steps:
-        raise Failed(f"Consul did not accept a change in {MAX_ROUNDS} attempts: {last_error}")
-    return initial
+def reconcile(client: Client, desired: DesiredState, *, check: bool) -> Plan[Key]:
+    """Apply the necessary changes and verify the result. Returns the first plan. Raises Failed."""
+    desired, conflicts = with_bookkeeping(desired), list[str]()
+    write_acl, write_entry = partial(_write_acl, client, desired), partial(_write_entry, client, desired, conflicts)
+    entry_kinds = (*model.ENTRY_KINDS, *(key.kind for key in desired.forms if "-" in key.kind))
+    kinds = {
+        "policy": run.Kind(lambda _: _policies(client, desired), write_acl),
+        "role": run.Kind(lambda _: _roles(client), write_acl),
+        "token": run.Kind(lambda _: _tokens(client, desired), write_acl),
+        **{kind: run.Kind(partial(_entries, client, kind), write_entry) for kind in entry_kinds},
+        "kv": run.Kind(lambda _: _keys(client, desired)),
+        "query": run.Kind(partial(_queries, client, desired), partial(_write_query, client)),
+    }
+    for key in desired.bodies:  # a misspelled kind, which Consul rejects
+        kinds.setdefault(key.kind, run.Kind(write=write_entry))
+
+    def send(pending: Plan[Key]) -> None:
+        conflicts.clear()
+        run.apply(kinds, [step for step in pending.changes if step.key.kind != "kv"], (Refused, UnknownOutcome))
+        if conflicts:
+            raise UnknownOutcome("; ".join(conflicts))
+        _write_keys(client, desired, [step for step in pending.changes if step.key.kind == "kv"])
+
+    def read() -> Plan[Key]:
+        return plan(desired, run.read(kinds))
+
+    return run.converge(read, send, check=check, lost=UnknownOutcome, attempts=MAX_ROUNDS, explain=_explain)[0]
+
+
+def _explain(pending: Plan[Key], error: str) -> str:
+    if error:
+        return f"Consul did not accept a change in {MAX_ROUNDS} attempts: {error}"
+    differing = ", ".join(step.name for step in pending.changes[:5])
+    return (
+        f"the object in Consul differs from its declaration after the write: {differing}. Declare it as Consul "
+        "prints it (`consul config read`), or check for another writer"
+    )
 
 
 def reconcile_peerings(client: Client, peers: Mapping[str, str], owner: str, *, check: bool) -> list[str]:

@@ -18,6 +18,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import plan as core
 
 Key = tuple[str, str]
 Objects = dict[Key, Any]
@@ -55,11 +57,6 @@ class Kind:
     place: str
     read: Callable[[Any], dict[str, Any]]
     listing: str = ""
-
-    @property
-    def all(self) -> str:
-        """The endpoint that lists all objects of this kind."""
-        return self.listing or self.place
 
 
 #: Keyed by module option, in dependency order: for example, a template refers to a lifecycle policy.
@@ -108,7 +105,7 @@ def fingerprint(body: Any) -> str:
             return {name: normalize(item) for name, item in value.items() if name not in GENERATED_FIELDS}
         return [normalize(item) for item in value] if isinstance(value, list) else value
 
-    return hashlib.sha256(json.dumps(normalize(body), sort_keys=True).encode()).hexdigest()[:16]
+    return ledger.fingerprint(normalize(body), 16)
 
 
 def display_name(key: Key) -> str:
@@ -175,9 +172,6 @@ def remove_exclusion(value: str | None) -> str | None:
     return (value or "").partition(REMOVAL_MARKER)[0].rstrip(",") or None
 
 
-Fingerprints = tuple[str, str]
-
-
 def _meta(live: Objects, place: Key) -> Mapping[str, Any]:
     meta: Mapping[str, Any] = live.get(place, {}).get("_meta", {"format": 1, "objects": []})
     if meta["format"] != 1:
@@ -187,12 +181,9 @@ def _meta(live: Objects, place: Key) -> Mapping[str, Any]:
     return meta
 
 
-def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> dict[Key, Fingerprints]:
+def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> ledger.Ledger:
     """Return the previously declared objects with their declared and stored fingerprints."""
-    return {
-        (section, name): (declared_hash, stored_hash)
-        for section, name, declared_hash, stored_hash in _meta(live, place)["objects"]
-    }
+    return ledger.load(_meta(live, place), place[1], width=2)
 
 
 def read_password_digests(live: Objects, place: Key = LEDGER_KEY) -> dict[str, str]:
@@ -205,73 +196,65 @@ def password_digest(held: str, password: str) -> str:
     return hashlib.sha256(f"{held}\n{password}".encode()).hexdigest()[:32]
 
 
-def ledger_body(ledger: Mapping[Key, Fingerprints], digests: Mapping[str, str] | None = None) -> dict[str, Any]:
+def ledger_body(fingerprints: ledger.Ledger, digests: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return the component template that holds a ledger."""
-    objects = sorted([*key, *fingerprints] for key, fingerprints in ledger.items())
-    return {"template": {}, "_meta": {"format": 1, "objects": objects, "seals": dict(digests or {})}}
+    return {"template": {}, "_meta": {**ledger.dump(fingerprints), "seals": dict(digests or {})}}
 
 
 @dataclass
-class Plan:
+class Plan(core.Plan[Key]):
     """The changes to apply.
 
-    `overrides`: transient settings to clear. `left`: objects that are no longer declared, but are kept because they
-    were changed manually. `ledger`: the current ledger. `forgets`: it lists objects that are no longer declared.
-    `rejoins`: a member removal was interrupted. `steps`: descriptions of the changes. `before`, `after`: the diff.
+    `overrides`: transient settings to clear, with their values. `forgets`: the ledger lists objects that are no longer
+    declared. `reallocates`: a restart was interrupted. `rejoins`: a member removal was interrupted.
     """
 
-    writes: Objects = field(default_factory=dict)
-    removes: list[Key] = field(default_factory=list)
-    overrides: list[str] = field(default_factory=list)
-    left: list[Key] = field(default_factory=list)
-    ledger: dict[Key, Fingerprints] = field(default_factory=dict)
+    overrides: dict[str, Any] = field(default_factory=dict)
     forgets: bool = False
+    reallocates: bool = False
     rejoins: bool = False
-    steps: list[str] = field(default_factory=list)
-    before: dict[str, Any] = field(default_factory=dict)
-    after: dict[str, Any] = field(default_factory=dict)
 
     @property
     def due(self) -> bool:
         """Whether there is anything to do."""
-        return bool(self.writes or self.removes or self.overrides or self.forgets or self.rejoins)
+        return self.forgets or bool(self.steps)
+
+    @property
+    def steps(self) -> list[str]:
+        """A description of each change."""
+        repairs = [f"clear the transient value that overrides cluster setting {name}" for name in self.overrides]
+        if self.reallocates:
+            repairs.append("re-enable replica allocation after an interrupted restart")
+        if self.rejoins:
+            repairs.append("clear the allocation exclusion of an interrupted member removal")
+        return [*map(str, self.writes), *repairs, *map(str, self.removals)]
+
+    @property
+    def diff(self) -> dict[str, str]:
+        """The live and the declared bodies."""
+        before = {change.name: change.current for change in self.changes if change.current is not None}
+        before |= {f"transient cluster setting {name}": value for name, value in self.overrides.items()}
+        sides = {"before": before, "after": {change.name: change.desired for change in self.writes}}
+        return {side: json.dumps(bodies, indent=1, sort_keys=True) + "\n" for side, bodies in sides.items()}
 
 
 def plan(wanted: Objects, live: Objects, place: Key = LEDGER_KEY) -> Plan:
-    """Compute the required changes.
-
-    live: all objects of the kinds that are declared or in the ledger.
-    """
-    changes = Plan(ledger=read_ledger(live, place))
-    for key, body in wanted.items():
-        current = live.get(key)
-        if current is not None and changes.ledger.get(key) == (fingerprint(body), fingerprint(current)):
-            continue
-        changes.writes[key] = body
-        changes.steps.append(f"{'add' if current is None else 'change'} {display_name(key)}")
-        changes.after[display_name(key)] = body
-        if current is not None:
-            changes.before[display_name(key)] = current
-    for section, name in wanted:
-        if section == "settings" and (TRANSIENT, name) in live:
-            changes.overrides.append(name)
-            changes.steps.append(f"clear the transient value that overrides cluster setting {name}")
-            changes.before[f"transient cluster setting {name}"] = live[TRANSIENT, name]
-    if live.get(("settings", ALLOCATION)) == PRIMARIES_ONLY:  # left by an interrupted restart
-        changes.writes["settings", ALLOCATION] = None
-        changes.steps.append("re-enable replica allocation after an interrupted restart")
-    if REMOVAL_MARKER in live.get(("settings", EXCLUDED), ""):
-        changes.rejoins = True
-        changes.steps.append("clear the allocation exclusion of an interrupted member removal")
-    order = list(KINDS)
-    changes.forgets = bool(set(changes.ledger) - set(wanted))
-    for key in sorted(set(changes.ledger) - set(wanted), key=lambda one: (-order.index(one[0]), one)):
-        if key not in live:
-            continue
-        if fingerprint(live[key]) != changes.ledger[key][1]:
-            changes.left.append(key)
-            continue
-        changes.removes.append(key)
-        changes.steps.append(f"remove {display_name(key)}")
-        changes.before[display_name(key)] = live[key]
-    return changes
+    """Compute the required changes. live: all objects of the kinds that are declared or in the ledger."""
+    former = read_ledger(live, place)
+    found = core.compare(
+        wanted,
+        live,
+        name=display_name,
+        matches=lambda change: former.get(change.key) == (fingerprint(change.desired), fingerprint(change.current)),
+        claim=lambda key, body: ledger.claim(former, key, body, fingerprint),
+        order=KINDS,
+    )
+    return Plan(
+        **vars(found),
+        overrides={
+            name: live[TRANSIENT, name] for kind, name in wanted if kind == "settings" and (TRANSIENT, name) in live
+        },
+        forgets=bool(set(former) - set(wanted)),
+        reallocates=live.get(("settings", ALLOCATION)) == PRIMARIES_ONLY,
+        rejoins=REMOVAL_MARKER in live.get(("settings", EXCLUDED), ""),
+    )

@@ -29,6 +29,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger, run
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change
 
 #: Maximum number of concurrent requests.
 _CONCURRENCY = 8
@@ -41,11 +43,15 @@ def _parallel_map(act: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
         return list(pool.map(act, items))
 
 
+def _send(client: Client, member: str, method: str, endpoint: str, body: object = None) -> Any:
+    return client.request_member(member, endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
+
+
 def _read_section(client: Client, member: str, section: str) -> Objects:
     """Read all objects of a kind. Raises Failed if this distribution does not support the kind."""
     kind = KINDS[section]
     try:
-        response = client.request_member(member, kind.all, seconds=CLUSTER_TIMEOUT)
+        response = _send(client, member, "GET", kind.listing or kind.place)
     except Refused as error:
         if error.status == HTTPStatus.NOT_FOUND:
             return {}
@@ -64,7 +70,7 @@ def _read_section(client: Client, member: str, section: str) -> Objects:
 def read(client: Client, member: str, wanted: Objects, place: Key = LEDGER_KEY) -> Objects:
     """Read all settings, and all objects of the kinds that are or were declared."""
     live = _read_section(client, member, LEDGER_KEY[0])
-    sections = {"settings", *(section for section, _ in (*wanted, *rules.read_ledger(live, place)))} - {LEDGER_KEY[0]}
+    sections = {"settings", *(key[0] for key in (*wanted, *rules.read_ledger(live, place)))} - {LEDGER_KEY[0]}
     for objects in _parallel_map(lambda section: _read_section(client, member, section), sorted(sections)):
         live.update(objects)
     return live
@@ -85,9 +91,7 @@ def password_digests(client: Client, member: str, passwords: Mapping[str, str]) 
     """
     query = {"size": MAX_USERS, "_source": ["username", "password"], "query": {"term": {"type": "user"}}}
     try:
-        response = client.request_member(
-            member, "/.security/_search", method="POST", body=query, seconds=CLUSTER_TIMEOUT
-        )
+        response = _send(client, member, "POST", "/.security/_search", query)
     except Refused:
         return {}
     hashes = {hit["_source"]["username"]: hit["_source"]["password"] for hit in response["hits"]["hits"]}
@@ -97,9 +101,7 @@ def password_digests(client: Client, member: str, passwords: Mapping[str, str]) 
 def revoke_keys(client: Client, member: str, user: str) -> None:
     """Invalidate all API keys of a user."""
     try:
-        client.request_member(
-            member, keys.API_KEY_PATH, method="DELETE", body={"username": user}, seconds=CLUSTER_TIMEOUT
-        )
+        _send(client, member, "DELETE", keys.API_KEY_PATH, {"username": user})
     except Refused as error:
         if error.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
             raise
@@ -124,7 +126,7 @@ def _overlapping(error: Refused) -> set[str]:
     return set(match[1].split(",")) if match else set()
 
 
-def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
+def _put_templates(client: Client, member: str, planned: rules.Plan, templates: list[Change[Key]]) -> list[Change[Key]]:
     """Write the index templates. Returns those that must be written again after the removals.
 
     Elasticsearch refuses two templates with overlapping patterns and the same priority, which is what a rename needs.
@@ -132,77 +134,70 @@ def _put_templates(client: Client, member: str, found: rules.Plan) -> list[Key]:
     So the new one gets the next higher priority until the old one is gone.
     """
 
-    def put(key: Key, **changes: int) -> set[str]:
+    def put(template: Change[Key], **changes: int) -> set[str]:
         try:
-            client.request_member(
-                member,
-                rules.object_path(key),
-                method="PUT",
-                body={**found.writes[key], **changes},
-                seconds=CLUSTER_TIMEOUT,
-            )
+            _send(client, member, "PUT", rules.object_path(template.key), {**template.desired, **changes})
         except Refused as error:
             if (others := _overlapping(error)) and not changes:
                 return others
-            raise Refused(f"{rules.display_name(key)}: {error}", error.status) from error
+            raise Refused(f"{template.name}: {error}", error.status) from error
         return set()
 
-    templates = [key for key in found.writes if key[0] == "index_templates"]
-    obsolete = {name for section, name in found.removes if section == "index_templates"}
+    obsolete = {change.key[1] for change in planned.removals if change.key[0] == "index_templates"}
     # A second attempt, because another template may just have released the pattern.
-    refused = [key for key, others in zip(templates, _parallel_map(put, templates)) if others]
+    refused = [template for template, others in zip(templates, _parallel_map(put, templates)) if others]
     provisional = []
-    for key in refused:
-        others = put(key)
+    for template in refused:
+        others = put(template)
         if others - obsolete:
             raise Failed(
-                f"{rules.display_name(key)}: its patterns overlap those of {', '.join(sorted(others - obsolete))} "
+                f"{template.name}: its patterns overlap those of {', '.join(sorted(others - obsolete))} "
                 "at the same priority; give one of them another priority"
             )
         if others:
-            put(key, priority=int(found.writes[key].get("priority") or 0) + 1)
-            provisional.append(key)
+            put(template, priority=int(template.desired.get("priority") or 0) + 1)
+            provisional.append(template)
     return provisional
 
 
-def _write(client: Client, member: str, planned: rules.Plan, passwords: Mapping[str, str], live: Objects) -> None:
+def _write(client: Client, member: str, planned: rules.Plan, passwords: Mapping[str, str]) -> None:
     """Apply the plan's writes and removals, all of which are idempotent."""
 
-    def put(key: Key) -> None:
-        body = planned.writes[key]
-        disabling = key[0] == "users" and not body["enabled"] and live.get(key, {}).get("enabled")
-        if key[0] == "users" and key not in live:  # a disabled user gets a random password
-            body = {**body, "password": passwords.get(key[1]) or secrets.token_urlsafe(32)}
-        try:
-            with _revoking_keys(client, member, key[1] if disabling else ""):
-                client.request_member(member, rules.object_path(key), method="PUT", body=body, seconds=CLUSTER_TIMEOUT)
-        except Refused as error:
-            raise Refused(f"{rules.display_name(key)}: {error}", error.status) from error
+    def put(change: Change[Key]) -> None:
+        (section, name), body = change.key, change.desired
+        disabling = section == "users" and not body["enabled"] and (change.current or {}).get("enabled")
+        if section == "users" and change.current is None:  # a disabled user gets a random password
+            body = {**body, "password": passwords.get(name) or secrets.token_urlsafe(32)}
+        with _revoking_keys(client, member, name if disabling else ""):
+            _send(client, member, "PUT", rules.object_path(change.key), body)
 
-    def delete(key: Key) -> None:
+    def delete(change: Change[Key]) -> None:
         try:
-            with _revoking_keys(client, member, key[1] if key[0] == "users" else ""):
-                client.request_member(member, rules.object_path(key), method="DELETE", seconds=CLUSTER_TIMEOUT)
+            with _revoking_keys(client, member, change.key[1] if change.key[0] == "users" else ""):
+                _send(client, member, "DELETE", rules.object_path(change.key))
         except Refused as error:
             if error.status != HTTPStatus.NOT_FOUND:
-                raise Refused(f"cannot remove {rules.display_name(key)}: {error}", error.status) from error
+                raise
+
+    def label(change: Change[Key]) -> str:
+        return f"cannot remove {change.name}" if change.desired is None else change.name
 
     if planned.rejoins:
         removal.clear_exclusions(client)
-    settings = {name: body for (section, name), body in planned.writes.items() if section == "settings"}
-    settings.update({name: None for section, name in planned.removes if section == "settings"})
+    settings = {change.key[1]: change.desired for change in planned.changes if change.key[0] == "settings"}
+    if planned.reallocates:
+        settings[rules.ALLOCATION] = None
     if settings or planned.overrides:
         body = {"persistent": settings, rules.TRANSIENT: dict.fromkeys(planned.overrides)}
-        client.request_member(member, KINDS["settings"].place, method="PUT", body=body, seconds=CLUSTER_TIMEOUT)
-    provisional: list[Key] = []
-    for section in list(KINDS)[1:]:
-        if section == "index_templates":
-            provisional = _put_templates(client, member, planned)
-        else:
-            _parallel_map(put, [key for key in planned.writes if key[0] == section])
-    for section in reversed(list(KINDS)[1:]):
-        _parallel_map(delete, [key for key in planned.removes if key[0] == section])
-    _parallel_map(put, provisional)
+        _send(client, member, "PUT", KINDS["settings"].place, body)
+    provisional: list[Change[Key]] = []
+    kinds = dict.fromkeys(KINDS, run.Kind(write=put, delete=delete))
+    kinds["index_templates"] = run.Kind(
+        delete=delete, bulk=lambda templates: provisional.extend(_put_templates(client, member, planned, templates))
+    )
+    objects = [change for change in planned.changes if change.key[0] != "settings"]
+    run.apply(kinds, objects, (Refused,), label, _parallel_map)
+    run.apply({"index_templates": run.Kind(write=put)}, provisional, (Refused,), label, _parallel_map)
 
 
 def _update_ledger(client: Client, member: str, wanted: Objects, passwords: Mapping[str, str], place: Key) -> None:
@@ -211,11 +206,15 @@ def _update_ledger(client: Client, member: str, wanted: Objects, passwords: Mapp
     missing = [rules.display_name(key) for key in wanted if key not in live]
     if missing:
         raise Failed(f"Elasticsearch accepted these objects but did not store them: {', '.join(missing)}")
-    ledger = {key: (rules.fingerprint(body), rules.fingerprint(live[key])) for key, body in wanted.items()}
+    marks: ledger.Ledger = {key: (rules.fingerprint(wanted[key]), rules.fingerprint(live[key])) for key in wanted}
     digests = password_digests(client, member, passwords) if passwords else {}
-    if (ledger, digests) != (rules.read_ledger(live, place), rules.read_password_digests(live, place)):
-        body = rules.ledger_body(ledger, digests)
-        client.request_member(member, rules.object_path(place), method="PUT", body=body, seconds=CLUSTER_TIMEOUT)
+    if (marks, digests) != (rules.read_ledger(live, place), rules.read_password_digests(live, place)):
+        _send(client, member, "PUT", rules.object_path(place), rules.ledger_body(marks, digests))
+
+
+def _is_transient(error: Exception) -> bool:
+    unavailable = isinstance(error, Refused) and error.status == HTTPStatus.SERVICE_UNAVAILABLE
+    return unavailable or isinstance(error, OutcomeUnknown)
 
 
 def reconcile(
@@ -234,33 +233,24 @@ def reconcile(
     passwords: of the enabled users. owner: the service that declares the objects, if not Elasticsearch itself.
     seconds: how long to retry if a response is lost, or if a new cluster is not available yet.
     """
-    deadline, first, ledger_key = clock.now() + seconds, None, rules.ledger_of(owner)
-    while True:
-        try:
-            live = read(client, member, wanted, ledger_key)
-            planned = rules.plan(wanted, live, ledger_key)
-            existing = {name: passwords[name] for name in passwords if ("users", name) in live}
-            digests, verified = (
-                (password_digests(client, member, existing) if existing else {}),
-                rules.read_password_digests(live, ledger_key),
-            )
-            unverified = {
-                name: existing[name] for name in existing if name not in digests or digests[name] != verified.get(name)
-            }
-            outdated = rejected_users(client, member, unverified)
-            first = first or (planned, outdated)
-            if not check and (planned.due or outdated or set(unverified) & set(digests)):
-                _write(client, member, planned, passwords, live)
-                for name in outdated:
-                    endpoint = f"{rules.object_path(('users', name))}/_password"
-                    client.request_member(
-                        member, endpoint, method="PUT", body={"password": passwords[name]}, seconds=CLUSTER_TIMEOUT
-                    )
-                _update_ledger(client, member, wanted, passwords, ledger_key)
-        except (Refused, OutcomeUnknown) as error:
-            transient = not isinstance(error, Refused) or error.status == HTTPStatus.SERVICE_UNAVAILABLE
-            if not transient or clock.now() >= deadline:
-                raise
-            clock.sleep(1)
-        else:
-            return first
+    place = rules.ledger_of(owner)
+
+    def plan() -> tuple[rules.Plan, list[str], bool]:
+        live = read(client, member, wanted, place)
+        planned, verified = rules.plan(wanted, live, place), rules.read_password_digests(live, place)
+        existing = {name: passwords[name] for name in passwords if ("users", name) in live}
+        digests = password_digests(client, member, existing) if existing else {}
+        unverified = [name for name in existing if name not in digests or digests[name] != verified.get(name)]
+        outdated = rejected_users(client, member, {name: passwords[name] for name in unverified})
+        return planned, outdated, bool(planned.due or outdated or digests.keys() & unverified)
+
+    def send(found: tuple[rules.Plan, list[str], bool]) -> None:
+        planned, outdated, due = found
+        if due and not check:
+            _write(client, member, planned, passwords)
+            for name in outdated:
+                endpoint = f"{rules.object_path(('users', name))}/_password"
+                _send(client, member, "PUT", endpoint, {"password": passwords[name]})
+            _update_ledger(client, member, wanted, passwords, place)
+
+    return run.converge_within(seconds, plan, send, _is_transient, clock)[:2]

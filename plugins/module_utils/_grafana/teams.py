@@ -11,12 +11,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import Client
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import Client, FailedError
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import run
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, compare
 
 #: Grafana's numeric folder permission levels.
 LEVELS = {"view": 1, "edit": 2}
 _PAGE_SIZE = "1000"
 
+Key = tuple[str, str]
 Teams = Mapping[str, Mapping[str, Any]]
 
 
@@ -55,40 +58,40 @@ def reconcile(client: Client, teams: Teams, *, check: bool) -> list[str]:
 
     Raises UnavailableError, AbsentError and FailedError.
     """
-    steps: list[str] = []
-    url, existing = _teams(client)
+    url = client.urls[0]
 
-    def apply_step(step: str, method: str, path: str, body: Mapping[str, Any]) -> None:
-        steps.append(step)
-        if not check:
-            client.request(url, path, method=method, body=body)
+    def list_teams(_: object) -> Iterable[tuple[Key, Any]]:
+        found = client.first(f"/api/teams/search?perpage={_PAGE_SIZE}")[1]["teams"]
+        return [(("team", team["name"]), team) for team in found]
 
-    for name, team in teams.items():
-        body = {"name": name, "email": team.get("email") or ""}
-        if name not in existing:
-            apply_step(f"create team {name}", "POST", "/api/teams", body)
-        elif (existing[name].get("email") or "") != body["email"]:
-            apply_step(f"update the email address of team {name}", "PUT", f"/api/teams/{existing[name]['id']}", body)
+    def list_folders(_: object) -> Iterable[tuple[Key, Any]]:
+        return [(("folder", one["title"]), one) for one in client.request(url, f"/api/folders?limit={_PAGE_SIZE}")]
+
+    def write(change: Change[Key]) -> None:
+        method, suffix = ("PUT", f"/{change.current['id']}") if change.current else ("POST", "")
+        client.request(url, f"/api/{change.key[0]}s{suffix}", method=method, body=change.desired)
+
+    kinds = {"team": run.Kind(list_teams, write), "folder": run.Kind(list_folders, write)}
     titles = sorted({title for team in teams.values() for title in team.get("folders", {})})
-    folders = _folders(client, url)
+    desired = {("team", name): {"name": name, "email": team.get("email") or ""} for name, team in teams.items()}
+    desired |= {("folder", title): {"title": title} for title in titles}
+    live = run.read(kinds)
+    writes = compare(desired, live, matches=_matches).writes
+    steps = [f"{'update the email address of' if change.current else 'create'} {change.name}" for change in writes]
+    if writes and not check:
+        run.apply(kinds, writes, (FailedError,))
+        live = run.read(kinds)
+    # Permissions refer to the IDs that Grafana has just assigned.
+    ids = {name: live["team", name]["id"] if ("team", name) in live else 0 for name in teams}
     for title in titles:
-        if title not in folders:
-            apply_step(f"create folder {title}", "POST", "/api/folders", {"title": title})
-    if steps and not check:
-        existing, folders = _teams(client)[1], _folders(client, url)
-    ids = {name: existing[name]["id"] if name in existing else 0 for name in teams}
-    for title in titles:
-        desired = permissions(teams, title, ids)
-        path = f"/api/folders/{folders.get(title)}/permissions"
-        if title not in folders or not permissions_match(client.request(url, path), desired):
-            apply_step(f"set team permissions on folder {title}", "POST", path, {"items": desired})
+        folder, items = live.get(("folder", title), {}), permissions(teams, title, ids)
+        path = f"/api/folders/{folder.get('uid')}/permissions"
+        if not folder or not permissions_match(client.request(url, path), items):
+            steps.append(f"set team permissions on folder {title}")
+            if not check:
+                client.request(url, path, method="POST", body={"items": items})
     return steps
 
 
-def _teams(client: Client) -> tuple[str, dict[str, Any]]:
-    url, response = client.first(f"/api/teams/search?perpage={_PAGE_SIZE}")
-    return url, {team["name"]: team for team in response["teams"]}
-
-
-def _folders(client: Client, url: str) -> dict[str, str]:
-    return {folder["title"]: folder["uid"] for folder in client.request(url, f"/api/folders?limit={_PAGE_SIZE}")}
+def _matches(change: Change[Key]) -> bool:
+    return all((change.current.get(name) or "") == value for name, value in change.desired.items())

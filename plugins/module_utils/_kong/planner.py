@@ -19,6 +19,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Claim, compare
+
 #: The prefix of the tag, and the placeholder tag that is used until the hash is known.
 TAG_PREFIX = "holdfast-"
 UNFINISHED_TAG = f"{TAG_PREFIX}unfinished"
@@ -125,7 +127,7 @@ def flatten(document: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
 
 def plan(document: Mapping[str, Any], held: Mapping[str, Sequence[Entity]]) -> Plan:
     """Compare a declarative configuration with Kong's current entities, grouped by kind as in the Admin API."""
-    steps, desired, id_map = list[Step](), dict[tuple[str, str], Entity](), dict[str, str]()
+    desired, id_map = dict[tuple[str, str], Entity](), dict[str, str]()
     identities: dict[tuple[str, str], str] = {}
     names = {entity["id"]: _display_name(kind, entity, {}) for kind in _PARENT_FIELDS for entity in held.get(kind, ())}
     declared = flatten(document)
@@ -142,14 +144,11 @@ def plan(document: Mapping[str, Any], held: Mapping[str, Sequence[Entity]]) -> P
                 identities[kind, str(body[kind_info.key[0]])] = identity
                 names[identity] = _display_name(kind, body, {})
             desired[kind, identity] = body
-            if current is None or checksum_tag(body, current) not in (current.get("tags") or ()):
-                method = "PUT" if current or kind != "targets" else "POST"
-                steps.append(_step(method, kind, body, names, {**body, "tags": [*_user_tags(body), UNFINISHED_TAG]}))
-    undeclared = [
-        (kind, entity) for kind in KINDS for entity in held.get(kind, ()) if (kind, entity["id"]) not in desired
-    ]
-    obsolete = [(kind, entity) for kind, entity in undeclared if _is_managed(entity)]
-    unmanaged = [(kind, entity) for kind, entity in undeclared if not _is_managed(entity)]
+    live = {(kind, entity["id"]): entity for kind in KINDS for entity in held.get(kind, ())}
+    found = compare(desired, live, matches=_is_current, claim=lambda _, entity: _claim(entity))
+    steps = [_write(change, names) for change in found.writes]
+    obsolete = [(change.key[0], change.current) for change in reversed(found.removals)]
+    unmanaged = [(key[0], one) for key, one in live.items() if key not in desired and _claim(one) is Claim.NONE]
     needed = _required_ids(obsolete, unmanaged)
     delete_steps = [
         _step("DELETE", kind, entity, names) for kind, entity in reversed(obsolete) if entity["id"] not in needed
@@ -242,8 +241,18 @@ def _parent(entity: Entity, field: str) -> str:
     return str(entity[field]["id"]) if isinstance(entity.get(field), Mapping) else ""
 
 
-def _is_managed(entity: Entity) -> bool:
-    return any(tag.startswith(TAG_PREFIX) for tag in entity.get("tags") or ())
+def _claim(entity: Entity) -> Claim:
+    return Claim.INTACT if any(tag.startswith(TAG_PREFIX) for tag in entity.get("tags") or ()) else Claim.NONE
+
+
+def _is_current(change: Change[tuple[str, str]]) -> bool:
+    return checksum_tag(change.desired, change.current) in (change.current.get("tags") or ())
+
+
+def _write(change: Change[tuple[str, str]], names: Mapping[str, str]) -> Step:
+    kind, body = change.key[0], change.desired
+    method = "PUT" if change.current or kind != "targets" else "POST"
+    return _step(method, kind, body, names, {**body, "tags": [*_user_tags(body), UNFINISHED_TAG]})
 
 
 def _resolve_references(

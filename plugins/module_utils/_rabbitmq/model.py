@@ -131,6 +131,11 @@ def is_built_in(key: Key) -> bool:
     return key[0] == "exchanges" and key[2].startswith(BUILT_IN)
 
 
+def is_link(key: Key) -> bool:
+    """Return whether an object is a parameter that may start a client, such as a shovel."""
+    return key[0] == "parameters" and key[2] not in (LIMITS, OPERATOR)
+
+
 def transient(objects: Objects) -> set[Key]:
     """Select the per-session queues (server-named or non-durable) and their bindings."""
     queues = {

@@ -11,6 +11,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model, plan
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import Key
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Claim
 
 
 @dataclass(frozen=True)
@@ -28,13 +30,10 @@ def select(backup: Mapping[str, Any], current: Mapping[str, Any]) -> Selection:
     An object that was declared at the time of the backup and is missing now was removed from the inventory, so it stays
     deleted. The exception is a virtual host with objects that applications created.
     """
-    saved, existing, ledger = (
-        model.parse_definitions(backup),
-        model.parse_definitions(current),
-        plan.read_ledger(backup),
-    )
+    saved, existing = model.parse_definitions(backup), model.parse_definitions(current)
+    declared = plan.read_ledger(backup)
     missing = set(saved) - set(existing) - model.transient(saved)
-    selected = {key for key in missing if ledger.get(key) != plan.fingerprint(saved[key])}
+    selected = {key for key in missing if ledger.claim(declared, key, saved[key]) is not Claim.INTACT}
     selected |= missing & {("vhosts", key[1]) for key in selected if key[0] in plan.CONTENT}
     available = selected | set(existing)
     selected = {key for key in selected if available.issuperset(model.dependencies(key))}

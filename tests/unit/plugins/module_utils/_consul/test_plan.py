@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, model
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import Key
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, Step, plan, render_diff
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, plan, render_diff
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import (
     batches,
     history_operations,
@@ -23,6 +23,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.state im
     with_bookkeeping,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change
 
 NOTHING: dict[str, Any] = {
     "policies": {},
@@ -63,12 +64,12 @@ def live_state(declared: model.DesiredState) -> dict[Key, LiveObject]:
 
 
 def descriptions(steps: Any) -> list[str]:
-    return [step.description for step in steps]
+    return [str(step) for step in steps]
 
 
 def test_dependent_objects_are_added_last_and_removed_first() -> None:
     everything = desired(**EVERYTHING)
-    assert descriptions(plan(everything, {}).steps) == [
+    assert descriptions(plan(everything, {}).changes) == [
         "add policy shop",
         "add role web",
         "add token shop",
@@ -80,7 +81,7 @@ def test_dependent_objects_are_added_last_and_removed_first() -> None:
         "add kv shop/name",
         "add kv shop/open",
     ]
-    assert descriptions(plan(desired(), live_state(everything)).steps) == [
+    assert descriptions(plan(desired(), live_state(everything)).changes) == [
         "remove kv shop/open",
         "remove kv shop/name",
         "remove kv shop/list",
@@ -96,7 +97,7 @@ def test_dependent_objects_are_added_last_and_removed_first() -> None:
 
 def test_plan_is_empty_when_live_state_matches() -> None:
     everything = desired(**EVERYTHING)
-    assert plan(everything, live_state(everything)).steps == []
+    assert plan(everything, live_state(everything)).changes == []
 
 
 @pytest.mark.parametrize(
@@ -114,9 +115,9 @@ def test_drifted_object_is_corrected_if_declared_and_kept_otherwise(key: Key, ch
     everything = desired(**EVERYTHING)
     live = live_state(everything)
     live[key] = LiveObject({**live[key].form, **changed}, "1")
-    assert descriptions(plan(everything, live).steps) == [f"change {key}"]
+    assert descriptions(plan(everything, live).changes) == [f"change {key}"]
     without = plan(desired(), {key: live[key]})
-    assert without.steps == []  # the object no longer matches what the site declared
+    assert without.changes == []  # the object no longer matches what the site declared
     assert without.kept == ([] if key.kind == "kv" else [key])
 
 
@@ -132,7 +133,7 @@ def test_unmanaged_objects_and_those_of_other_sites_are_kept() -> None:
 
 def test_token_with_a_retired_secret_is_removed_even_if_modified() -> None:
     live = {Key("token", "accessor"): LiveObject({"Description": "changed"}, "accessor", former=True)}
-    assert descriptions(plan(desired(), live).steps) == ["remove token accessor"]
+    assert descriptions(plan(desired(), live).changes) == ["remove token accessor"]
 
 
 def test_token_has_both_secrets_during_a_rotation() -> None:
@@ -146,8 +147,8 @@ def test_token_has_both_secrets_during_a_rotation() -> None:
 def test_diff_omits_ownership_markers_and_token_secrets() -> None:
     everything = desired(**EVERYTHING)
     steps = [
-        *plan(everything, {}).steps,
-        Step(Key("kv", "shop/old"), None, LiveObject({"Value": "1", "Flags": 0}, "1")),
+        *plan(everything, {}).changes,
+        Change(Key("kv", "shop/old"), "kv shop/old", None, LiveObject({"Value": "1", "Flags": 0}, "1")),
     ]
     diff = render_diff(steps)
     assert diff["before"] == "kv shop/old: 1\n"
@@ -224,18 +225,20 @@ def test_invalid_declarations_are_rejected(declaration: dict[str, Any], reported
 
 def test_kv_writes_are_batched_within_transaction_limits() -> None:
     many = desired(kv={f"shop/{number:04}": "x" for number in range(300)} | {"shop/large": "x" * 350000})
-    found = list(batches(plan(many, {}).steps))
+    found = list(batches(plan(many, {}).changes))
     assert [len(batch) for batch in found] == [127, 127, 46, 1]
     assert operation(found[0][0]) == {
         "KV": {"Verb": "cas", "Key": "shop/0000", "Index": 0, "Value": "eA==", **flags(many, "0000")}
     }
-    deletion = operation(Step(Key("kv", "shop/0000"), None, LiveObject({"Value": "x", "Flags": 1}, "17")))
+    deletion = operation(
+        Change(Key("kv", "shop/0000"), "kv shop/0000", None, LiveObject({"Value": "x", "Flags": 1}, "17"))
+    )
     assert deletion == {"KV": {"Verb": "delete-cas", "Key": "shop/0000", "Index": 17}}
 
 
 def test_kv_export_keeps_its_bytes_and_flags() -> None:
     items = [{"key": "a", "flags": 42, "value": "/wD+"}, {"key": "holdfast/south/directories", "value": ""}]
-    (step,) = plan(desired(**export(*items)), {}).steps
+    (step,) = plan(desired(**export(*items)), {}).changes
     assert operation(step)["KV"] == {"Verb": "cas", "Key": "a", "Index": 0, "Value": "/wD+", "Flags": 42}
     assert render_diff([step])["after"].encode()
 
@@ -243,7 +246,7 @@ def test_kv_export_keeps_its_bytes_and_flags() -> None:
 def test_kv_history_records_author_and_changes() -> None:
     wanted = with_bookkeeping(desired(kv={"shop/limit": 200, "shop/long": "x" * 500}, author="alice@laptop"))
     now = {Key("kv", "shop/limit"): LiveObject({"Value": "100", "Flags": 0}, "17")}
-    steps = plan(wanted, now).steps
+    steps = plan(wanted, now).changes
     written = history_operations(steps, wanted)[0]["KV"]
     assert written["Key"].startswith("holdfast/north/changes/20")
     entry = json.loads(base64.b64decode(written["Value"]))
@@ -265,7 +268,7 @@ def test_managed_kv_prefixes_are_recorded() -> None:
     assert many.forms[prefixes_key]["Value"] == '["shop", "till"]'
     assert prefixes_key not in with_bookkeeping(desired()).forms
     assert (
-        descriptions(plan(with_bookkeeping(desired()), live_state(many)).steps)[-1]
+        descriptions(plan(with_bookkeeping(desired()), live_state(many)).changes)[-1]
         == "remove kv holdfast/north/directories"
     )
 

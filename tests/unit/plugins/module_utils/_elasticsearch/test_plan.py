@@ -119,7 +119,7 @@ def test_plan_reconciles_declared_and_live_state(
     wanted: rules.Objects, live: rules.Objects, steps: list[str], kept: list[Key]
 ) -> None:
     result = rules.plan(wanted, live)
-    assert (result.steps, result.left) == (steps, kept)
+    assert (result.steps, result.kept) == (steps, kept)
     assert result.due == bool(steps or kept)
 
 

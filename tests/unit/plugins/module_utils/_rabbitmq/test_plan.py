@@ -16,6 +16,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model, restore
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger
 
 VHOSTS: dict[str, Any] = {
     "shop": {
@@ -40,11 +41,10 @@ def wanted(vhosts: dict[str, Any] = VHOSTS, users: list[dict[str, Any]] = USERS)
 def applied(objects: model.Objects, plan: rules.Plan, before: dict[str, Any]) -> dict[str, Any]:
     """Return a cluster's definitions after the plan's writes, including the cluster's own additions."""
     after = copy.deepcopy(before)
-    for section, entries in plan.writes.items():
-        keys = {model.identity(section, entry) for entry in entries}
-        kept = [entry for entry in after.get(section, []) if model.identity(section, entry) not in keys]
-        after[section] = [*kept, *json.loads(json.dumps(entries))]
-    after["global_parameters"] = [{"name": rules.LEDGER, "value": rules.ledger_value(plan.ledger)}]
+    for key, entry in plan.entries.items():
+        kept = [other for other in after.get(key[0], []) if model.identity(key[0], other) != key]
+        after[key[0]] = [*kept, json.loads(json.dumps(entry))]
+    after["global_parameters"] = [{"name": rules.LEDGER, "value": ledger.dump(plan.declared)}]
     return after
 
 
@@ -59,8 +59,8 @@ def passwords(users: list[dict[str, Any]] = USERS) -> dict[str, str | None]:
 
 def test_plan_is_empty_after_it_was_applied() -> None:
     plan = rules.plan(wanted(), passwords(), converged())
-    assert (plan.writes, plan.deletions, plan.conflicts, plan.descriptions) == ({}, [], [], [])
-    assert plan.ledger == rules.read_ledger(converged())
+    assert (plan.changes, plan.steps, plan.due) == ([], [], False)
+    assert plan.declared == rules.read_ledger(converged())
 
 
 def test_password_hash_has_the_documented_format_and_is_reused() -> None:
@@ -75,22 +75,22 @@ def test_password_hash_has_the_documented_format_and_is_reused() -> None:
 def test_changed_password_is_written_but_not_reported() -> None:
     users = [{**USERS[0], "password": "two"}]
     plan = rules.plan(wanted(users=users), passwords(users), converged())
-    assert list(plan.writes) == ["users"]
-    assert plan.descriptions == ["user shop: set password"]
+    assert list(plan.entries) == [("users", "shop")]
+    assert rules.render_diff(plan) == {"before": "", "after": ""}
+    assert plan.steps == ["user shop: set password"]
 
 
 def test_diff_masks_the_credentials_of_another_broker() -> None:
     plan = rules.plan(wanted(), passwords(), {})
-    assert any("amqps://***@there" in line for line in plan.after)
-    assert not any("hunter2" in line for line in [*plan.after, *plan.descriptions])
+    assert "amqps://***@there" in rules.render_diff(plan)["after"]
+    assert "hunter2" not in str([rules.render_diff(plan), plan.steps])
 
 
 def test_existing_queue_of_another_type_blocks_the_declared_queue() -> None:
     vhosts = copy.deepcopy(VHOSTS)
     vhosts["shop"]["queues"]["orders"] = {"type": "classic"}
-    plan = rules.plan(wanted(vhosts), passwords(), converged())
-    assert [line.split(" exists as")[0] for line in plan.conflicts] == ["queue shop/orders"]
-    assert "queues" not in plan.writes
+    with pytest.raises(Failed, match=r"^queue shop/orders exists as [^;]*$"):
+        rules.plan(wanted(vhosts), passwords(), converged())
 
 
 def test_only_previously_declared_unmodified_objects_are_deleted() -> None:
@@ -108,11 +108,11 @@ def test_only_previously_declared_unmodified_objects_are_deleted() -> None:
         "permission shop/shop",
         "user shop",
     ]
-    assert plan.kept == ["exchange shop/events is no longer declared, but was kept because it was modified manually"]
+    assert plan.kept == [("exchanges", "shop", "events")]
 
 
 def test_vhost_deletion_covers_its_contents_in_one_step() -> None:
-    plan = rules.plan(wanted({}, USERS), passwords(), converged())
+    plan = rules.plan(wanted({}, [{**USERS[0], "permissions": {}}]), passwords(), converged())
     assert [model.describe(key) for key in plan.deletions] == ["vhost shop"]
 
 
@@ -164,7 +164,12 @@ def test_vhost_deletion_has_a_long_timeout_and_follows_its_shovels() -> None:
         def request_member(self, _member: str, path: str, *, method: str, seconds: float, **_: Any) -> None:
             timeouts[f"{method} {path}"] = seconds
 
-    rules.apply_plan(FakeClient(), "a", rules.plan(wanted({}, USERS), passwords(), converged()))
+    rules.apply_plan(
+        FakeClient(),
+        "a",
+        "holdfast",
+        rules.plan(wanted({}, [{**USERS[0], "permissions": {}}]), passwords(), converged()),
+    )
     assert timeouts["DELETE /vhosts/shop"] >= 1800
     assert list(timeouts)[:2] == ["DELETE /parameters/shovel/shop/move", "DELETE /vhosts/shop"]
 
@@ -173,7 +178,7 @@ def test_built_in_exchange_in_the_ledger_is_forgotten_instead_of_deleted() -> No
     entry = {"vhost": "shop", "name": "amq.rabbitmq.log", "type": "topic"}
     objects = wanted() | model.parse_definitions({"exchanges": [entry]})
     plan = rules.plan(wanted(), passwords(), applied(objects, rules.plan(objects, passwords(), {}), {}))
-    assert (plan.deletions, set(plan.ledger)) == ([], set(wanted()))
+    assert (plan.deletions, set(plan.declared)) == ([], set(wanted()))
 
 
 METADATA = {"description": "d", "tags": ["t"], "default_queue_type": "stream"}
@@ -193,26 +198,33 @@ def test_every_export_format_of_a_virtual_host_is_read(exported: dict[str, Any])
 
 def test_a_changed_field_is_named_and_sent_as_metadata() -> None:
     plan = rules.plan(model.parse_vhosts({"a": {}}), {}, {"vhosts": [{"name": "a", "default_queue_type": "classic"}]})
-    assert plan.descriptions == ['vhost a: set default_queue_type from "classic" to "quorum"']
-    assert plan.writes["vhosts"][0]["metadata"]["default_queue_type"] == "quorum"
+    assert plan.steps == ['vhost a: set default_queue_type from "classic" to "quorum"']
+    assert plan.entries["vhosts", "a"]["metadata"]["default_queue_type"] == "quorum"
 
 
 def test_a_removed_user_limit_is_deleted() -> None:
     limited = [{**USERS[0], "limits": {"max-channels": 5}}]
-    assert rules.plan(wanted(), passwords(), converged(users=limited)).cleared == [("shop", "max-channels")]
+    requests = []
+
+    class FakeClient:
+        def request_member(self, _member: str, path: str, *, method: str, **_: Any) -> None:
+            requests.append(f"{method} {path}")
+
+    rules.apply_plan(FakeClient(), "a", "holdfast", rules.plan(wanted(), passwords(), converged(users=limited)))
+    assert requests[:2] == ["POST /definitions", "DELETE /user-limits/shop/max-channels"]
 
 
 def test_removing_a_queue_that_a_declared_binding_needs_is_blocked() -> None:
     vhosts = {"shop": {**VHOSTS["shop"], "queues": {}}}
-    (conflict,) = rules.plan(wanted(vhosts), passwords(), converged()).conflicts
-    assert conflict.startswith("binding shop: events -> orders (order.#) needs queue shop/orders")
+    with pytest.raises(Failed, match=r"^binding shop: events -> orders \(order.#\) needs queue shop/orders[^;]*$"):
+        rules.plan(wanted(vhosts), passwords(), converged())
 
 
 def test_only_the_degraded_queues_are_removed_before_a_restart() -> None:
     before = converged({"shop": {"queues": {"stuck": {}, "renamed": {}}}})
     plan = rules.plan(wanted({"shop": {"queues": {"new": {}}}}), passwords(), before)
     early = rules.removals_of(plan, [("shop", "stuck"), ("shop", "foreign")])
-    assert (early.deletions, early.writes, early.ledger) == ([("queues", "shop", "stuck")], {}, plan.former)
+    assert (early.deletions, early.writes, early.declared) == ([("queues", "shop", "stuck")], [], plan.former)
 
 
 def test_restore_skips_existing_and_no_longer_declared_objects() -> None:
