@@ -112,6 +112,12 @@ def authenticate(client: Client, tokens: Sequence[str], clock: Clock = REAL) -> 
     return not refusal
 
 
+def create_management_token(client: Client, secret: str) -> None:
+    """Create the site's management token. Raises Failed."""
+    body = {"SecretID": secret, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT_POLICY_ID}]}
+    client.write("PUT", path("acl/token"), body)
+
+
 def _bootstrap_acls(client: Client, token: str) -> str:
     """Bootstrap the ACL system with the token. Return an error message if it is already bootstrapped.
 
@@ -132,8 +138,7 @@ def _bootstrap_acls(client: Client, token: str) -> str:
         return ""
     client.token = initial["SecretID"]
     with contextlib.suppress(consul.UnknownOutcome):  # the result is read back below
-        body = {"SecretID": token, "Description": "holdfast-management", "Policies": [{"ID": MANAGEMENT_POLICY_ID}]}
-        client.write("PUT", path("acl/token"), body)
+        create_management_token(client, token)
     if cluster.select_token(client, [token]):
         client.write("DELETE", path("acl/token", initial["AccessorID"]))
     return ""

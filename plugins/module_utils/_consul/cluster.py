@@ -153,15 +153,8 @@ def read(members: Mapping[str, str], access: Access) -> ClusterView:
             if len(access.tokens) > 1:
                 select_token(client, access.tokens)
             health = client.health()
-        except Unreachable as error:
-            return ClusterView(list(members), unreachable, unjoined=unjoined, leaderless=leaderless, error=str(error))
         except Failed as error:
-            return ClusterView(
-                list(members),
-                unreachable,
-                unjoined=unjoined,
-                leaderless=leaderless,
-                error=f"cannot read the state: {error}",
-            )
+            reason = str(error) if isinstance(error, Unreachable) else f"cannot read the state: {error}"
+            return ClusterView(list(members), unreachable, unjoined=unjoined, leaderless=leaderless, error=reason)
     servers = [Server.of(entry) for entry in health.get("Servers") or ()]
     return ClusterView(list(members), unreachable, {server.name: server for server in servers}, unjoined, leaderless)

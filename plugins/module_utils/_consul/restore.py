@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.bootstrap import MANAGEMENT_POLICY_ID
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.bootstrap import create_management_token
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
     Client,
     Refused,
@@ -93,12 +93,7 @@ def ensure_management_token(
             if not cluster.select_token(client, [current_token, backup_token]):
                 return "it also rejects the backup's token"
             if client.token != current_token:
-                body = {
-                    "SecretID": current_token,
-                    "Description": "holdfast-management",
-                    "Policies": [{"ID": MANAGEMENT_POLICY_ID}],
-                }
-                client.write("PUT", path("acl/token"), body)
+                create_management_token(client, current_token)
             return "" if cluster.select_token(client, [current_token]) else "the token is rejected"
         except (Refused, Unreachable, UnknownOutcome) as error:  # Consul is loading the snapshot
             return str(error)

@@ -13,6 +13,7 @@ import math
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import CLUSTER_TIMEOUT, Client
@@ -62,21 +63,16 @@ def shortages(
 
 def warnings(client: Client, member: str) -> list[str]:
     """Query one member and return the disk space warnings. Raises Failed."""
-    levels = client.request_member(
-        member, "/_cluster/settings?flat_settings=true&include_defaults=true", seconds=CLUSTER_TIMEOUT
-    )
+    get = partial(client.request_member, member, seconds=CLUSTER_TIMEOUT)
+    levels = get("/_cluster/settings?flat_settings=true&include_defaults=true")
     settings = {**levels["defaults"], **levels["persistent"], **levels["transient"]}
-    disks = client.request_member(
-        member, "/_cat/allocation?format=json&bytes=b&h=node,disk.avail,disk.total", seconds=CLUSTER_TIMEOUT
-    )
+    disks = get("/_cat/allocation?format=json&bytes=b&h=node,disk.avail,disk.total")
     headroom = {
         disk["node"]: int(disk["disk.avail"]) - reserved_bytes(settings, int(disk["disk.total"]))
         for disk in disks
         if disk["disk.total"]
     }
-    attributes = client.request_member(member, "/_cat/nodeattrs?format=json&h=node,attr,value", seconds=CLUSTER_TIMEOUT)
+    attributes = get("/_cat/nodeattrs?format=json&h=node,attr,value")
     zones = {row["node"]: row["value"] for row in attributes if row["attr"] == "zone" and row["node"] in headroom}
-    shards = client.request_member(
-        member, "/_cat/shards?format=json&bytes=b&h=index,shard,node,store", seconds=CLUSTER_TIMEOUT
-    )
+    shards = get("/_cat/shards?format=json&bytes=b&h=index,shard,node,store")
     return shortages(zones, headroom, shards)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
@@ -121,24 +122,18 @@ def problems(client: Client, member: str, becomes: str = "") -> list[str]:
 
     becomes: the target version of an upgrade.
     """
-    shards = client.request_member(
-        member, "/_cat/shards?format=json&h=index,shard,prirep,state", seconds=CLUSTER_TIMEOUT
-    )
+    get = partial(client.request_member, member)
+    shards = get("/_cat/shards?format=json&h=index,shard,prirep,state", seconds=CLUSTER_TIMEOUT)
     if becomes:  # the upgrade itself fixes these replicas
         shards = [shard for shard in shards if not _needs_upgrade(client, member, shard)]
-    settings = client.request_member(member, "/_cluster/settings?flat_settings=true")
+    settings = get("/_cluster/settings?flat_settings=true")
     errors = unassigned(shards)
     if errors and (reason := allocation_blocker(client, member)):
         errors.append(f"shards cannot be allocated: {reason}")
     errors += allocation_restrictions(settings)
     if not becomes:
-        return [
-            *errors,
-            *mixed_versions(client.request_member(member, "/_nodes/_all/_none?filter_path=nodes.*.version")),
-        ]
-    indices = client.request_member(
-        member, "/_all/_settings?flat_settings=true&expand_wildcards=all", seconds=CLUSTER_TIMEOUT
-    )
+        return [*errors, *mixed_versions(get("/_nodes/_all/_none?filter_path=nodes.*.version"))]
+    indices = get("/_all/_settings?flat_settings=true&expand_wildcards=all", seconds=CLUSTER_TIMEOUT)
     if old := unreadable(indices, becomes):
         errors.append(f"{becomes} cannot read {', '.join(old[:5])} ({len(old)} in total): reindex or delete them first")
     return errors

@@ -16,8 +16,7 @@ from dataclasses import dataclass
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 
-#: Seconds for which a killed migration still holds the lock, and Kong's messages while the lock is held.
-LOCK_TTL = 60
+#: Kong's messages while another migration holds the lock.
 BUSY = ("another node is performing database changes", "timeout")
 
 CommandRunner = Callable[[str], CommandResult]
