@@ -20,6 +20,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.dbless import is_stale_worker_error
 from ansible_collections.holdfast.platform.plugins.module_utils._kong.planner import KINDS, Plan, Step, plan, tag_steps
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.run import converge_within
 
 #: Request timeout in seconds. The database may be busy with another request, or failing over.
 TIMEOUT = 30
@@ -86,20 +87,23 @@ def sync(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> Pl
 
     seconds: how long the database may be unavailable. Raises Failed, with any credentials in Kong's error masked.
     """
-    deadline, document, first_plan = clock.now() + seconds, json.loads(text), None
-    while True:
-        try:
-            current_plan = plan(document, fetch_entities(client))
-            first_plan = first_plan or current_plan
-            execute_steps(client, current_plan.steps, clock)
-            written = {step.kind for step in current_plan.steps if step.body is not None}
-            execute_steps(client, tag_steps(current_plan, fetch_entities(client, written)) if written else ())
-        except (UnreachableError, FailedError) as error:
-            rejected = isinstance(error, FailedError) and error.status < HTTPStatus.INTERNAL_SERVER_ERROR
-            if (rejected and not is_stale_worker_error(error)) or clock.now() >= deadline:
-                raise Failed(mask(str(error), [text])) from None
-            clock.sleep(1)
-        else:
-            if first_plan.steps:
-                clock.sleep(PROPAGATION_DELAY)
-            return first_plan
+    document = json.loads(text)
+
+    def send(planned: Plan) -> None:
+        execute_steps(client, planned.steps, clock)
+        written = {step.kind for step in planned.steps if step.body is not None}
+        execute_steps(client, tag_steps(planned, fetch_entities(client, written)) if written else ())
+
+    try:
+        first = converge_within(seconds, lambda: plan(document, fetch_entities(client)), send, _is_transient, clock)
+    except (UnreachableError, FailedError) as error:
+        raise Failed(mask(str(error), [text])) from None
+    if first.steps:
+        clock.sleep(PROPAGATION_DELAY)
+    return first
+
+
+def _is_transient(error: Exception) -> bool:
+    if isinstance(error, FailedError):
+        return error.status >= HTTPStatus.INTERNAL_SERVER_ERROR or is_stale_worker_error(error)
+    return isinstance(error, UnreachableError)
