@@ -201,7 +201,7 @@ tiers := .venv/bin/python -m tests.tiers
 scenario_lab = $(if $(filter command line,$(origin LAB)),--lab '$(LAB)')
 
 .PHONY: test-fast test test-ci test-changed test-full lint unit sanity integration molecule chaos alerts-test bench
-test-fast: venv ## ruff, mypy and the unit tests that start no Ansible; no root, no containers
+test-fast: venv ## ruff, mypy, import-linter and the unit tests that start no Ansible; no root, no containers
 	@$(tiers) fast
 
 ifdef SCENARIO
@@ -223,7 +223,7 @@ test-changed: venv ## list the scenarios and integration tests affected since RE
 test-full: export HOLDFAST_TEST_FULL := 1
 test-full: test ## everything, with the tests marked `full`: drills, upgrades, replacements, every fault; SCENARIO=x for one
 
-lint: venv ## ansible-lint, yamllint, actionlint, ruff, mypy
+lint: venv ## ansible-lint, yamllint, actionlint, ruff, mypy, import-linter
 	@$(tiers) lint
 
 unit: venv ## unit tests on the newest and oldest Python here, each with its ansible-core (test-full: all), or ON=newest, ON=older; ARGS for pytest
@@ -258,7 +258,7 @@ new-service: venv ## generate a working role and scenario for a new service, NAM
 	@.venv/bin/python -m tests.new_service $(call quoted,$(NAME))
 
 specs: venv ## generate meta/argument_specs.yml of ROLE=shop, or of all roles, from defaults/main.yml
-	@.venv/bin/python -m tests.specs $(ROLE) && .venv/bin/python -m tests.generate_registries
+	@.venv/bin/python -m tests.specs $(ROLE)
 
 venv: ## create the virtual environment that all targets use
 	@tests/venv.sh make .venv dev

@@ -13,7 +13,7 @@ from ansible.errors import AnsibleActionFail
 
 from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import contact, result_file
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, plays
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, hooks, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
 #: Timeouts in seconds: for reaching a host, and for reading its repositories.
@@ -51,9 +51,14 @@ class ActionModule(MembersAction):
     def _execute(self, operation: str, services: list[str], seconds: int) -> tuple[dict[str, Any], str]:
         if not services:
             return {}, ""
-        arguments = {"operation": operation, "services": services}
-        result, error = contact.execute(self, "holdfast.platform.backup_list", arguments, self.variables, seconds)
-        return result.get("host", {}), error
+        merged: dict[str, Any] = {}
+        for module, own in hooks.group(services, lambda name: self.catalogue.service(name).hooks).items():
+            invocation = hooks.invocation("backup_list", {"operation": operation, "services": own}, module)
+            result, error = contact.execute(self, *invocation, self.variables, seconds)
+            if error:
+                return {}, error
+            merged |= result.get("host", {})
+        return merged, ""
 
     def _collect(self, services: list[str], located: Mapping[str, Any]) -> dict[str, Any]:
         if not (error := located[self.target]["error"]):

@@ -14,10 +14,10 @@ from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleE
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._rollout import plan
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import contact, deadline
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary import member_state
 
-MODULE = "holdfast.platform.rollout"
 #: Seconds for one attempt to reach a host that is booting.
 CONNECT_TIMEOUT = 15
 
@@ -55,7 +55,13 @@ class ActionModule(MembersAction):
             raise AnsibleActionFail(f"{self.target} is unreachable: {contact.reason(error)}") from None
 
     def _module(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
-        return dict(self._execute_module(MODULE, module_args=dict(arguments), task_vars=self.variables))
+        modules = hooks.group(arguments.get("members", ()), lambda member: hooks.named_by(member, "guard"))
+        if len(modules) > 1:
+            raise AnsibleActionFail(
+                f"{self.target}: one process must hold all guards of a host, but they are in {', '.join(modules)}; "
+                "bring the hooks of these services in one module"
+            )
+        return dict(self._execute_module(*hooks.invocation("rollout", arguments, *modules), task_vars=self.variables))
 
     def _check_peers(self, host: str, peers: Mapping[str, list[str]], survey: Mapping[str, Any]) -> None:
         """Guard the services that have no guard of their own: their other members must be up."""

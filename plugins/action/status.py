@@ -20,6 +20,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import (
     result_file,
     warm,
 )
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status import request, screen, summary, unverifiable
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
@@ -55,6 +56,17 @@ class ActionModule(MembersAction):
             "skipped_services": [item for item in skipped if not only or item in only],
         }
 
+    def _query(self, members: list[dict[str, Any]], timeout: int) -> tuple[dict[str, Any], str]:
+        """Return the merged results of the modules that have the members' hooks, or the first error."""
+        merged: dict[str, Any] = {}
+        for module, own in hooks.group(members, lambda member: hooks.named_by(member, "guard")).items():
+            invocation = hooks.invocation("status", {"members": own, "timeout": timeout}, module)
+            result, error = contact.execute(self, *invocation, self.variables, timeout)
+            if error:
+                return {}, error
+            merged = result | {key: merged.get(key, {}) | result.get(key, {}) for key in ("members", "certificates")}
+        return merged, ""
+
     def _collect(self, only: list[str], timeout: int) -> dict[str, Any]:
         host = self.target
         members, login_errors = self.members(host, only), {}
@@ -63,8 +75,7 @@ class ActionModule(MembersAction):
                 member.update(self.guarded([member], lock=False)[0])
             except AnsibleError as error:  # such as a secret that no deployment has created yet
                 login_errors[member["service"]] = f"cannot log in: {error}"
-        arguments = {"members": members, "timeout": timeout}
-        result, error_text = contact.execute(self, "holdfast.platform.status", arguments, self.variables, timeout)
+        result, error_text = self._query(members, timeout)
         reports = result.get("members", {})
         for service in login_errors.keys() & reports.keys():
             reports[service]["problems"].append(login_errors[service])

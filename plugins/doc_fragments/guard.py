@@ -22,6 +22,12 @@ options:
             service with identical members; see P(holdfast.platform.guard#lookup).
         type: str
         required: true
+      hooks:
+        description:
+          - The fully qualified name of the module that brings the guard of this kind, for your own services. The task
+            then runs in that module.
+        type: str
+        default: ""
       name:
         description: This member's name in the cluster.
         type: str

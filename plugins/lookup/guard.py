@@ -15,6 +15,7 @@ description:
     Members stop one at a time, and only while all others respond.
   - The guard is derived from the service's descriptor, which needs C(probe) (an endpoint that returns status 200 on
     each member), a client certificate, and C(uses) with C(etcd), which stores the lock.
+  - If the descriptor has C(hooks), the guard is the service's own, and its kind is the service's name.
 options:
   _terms:
     description: The service.
@@ -115,7 +116,7 @@ class LookupModule(LookupBase):
             }
         return [
             {
-                "kind": "replicas",
+                **({"kind": service.name, "hooks": service.hooks} if service.hooks else {"kind": "replicas"}),
                 "name": variables["inventory_hostname"],
                 "controller": controller.name(),
                 "members": dict(zip((host["name"] for host in members), urls, strict=True)),

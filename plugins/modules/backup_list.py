@@ -68,36 +68,15 @@ lines:
   returned: with O(operation=report)
 """
 
-import os
-from dataclasses import asdict
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import listings, repository, restic
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-
-
-def read(service: str) -> list[dict[str, Any]]:
-    """Return the repositories of one service, or one unnamed entry with the error if they cannot be listed."""
-    lister = listings.get(service) if service in listings.KINDS else repository.list_restic_repositories
-    try:
-        return [asdict(entry) for entry in lister(service)]
-    except (Failed, restic.BackupError) as error:
-        return [asdict(repository.Repository("", error=str(error)))]
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._operations import backup_list
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "operation": {"type": "str", "choices": ["locate", "collect", "report"], "required": True},
-            "services": {"type": "list", "elements": "str", "default": []},
-        },
-        supports_check_mode=True,
-    )
-    handler = repository.restic_cluster if module.params["operation"] == "locate" else read
-    os.nice(19)  # yield the CPU to the services on this host
-    module.exit_json(changed=False, host={service: handler(service) for service in module.params["services"]})
+    module = AnsibleModule(argument_spec=backup_list.ARGUMENTS, supports_check_mode=True)
+    backup_list.execute(module, module.params, SERVICES)
 
 
 if __name__ == "__main__":

@@ -106,6 +106,10 @@ options:
                 V(patroni) is the REST API of the PostgreSQL members.
             type: str
             required: true
+          hooks:
+            description: The module that brings the login check of this kind, from the service's descriptor.
+            type: str
+            default: ""
           name:
             description: The name to verify in the server certificates of PostgreSQL, RabbitMQ and Redis.
             type: str
@@ -168,45 +172,13 @@ paths:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import (
-    credentials as certificate_credentials,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._operations import credentials
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "state": {"type": "str", "choices": ["present", "accepted", "refused"], "default": "present"},
-            "credentials": {
-                "type": "list",
-                "elements": "dict",
-                "required": True,
-                "options": certificate_credentials.OPTIONS,
-            },
-        },
-        supports_check_mode=True,
-    )
-    state = module.params["state"]
-    try:
-        credentials = certificate_credentials.parse(module.params["credentials"])
-        if state == "present":
-            changed, written = certificate_credentials.ensure_present(credentials, check=module.check_mode)
-            module.exit_json(changed=changed, paths=[str(credential.path) for credential in written])
-        check_login = (
-            certificate_credentials.check_accepted if state == "accepted" else certificate_credentials.check_rejected
-        )
-        problems = [f"{entry.secret}: {reason}" for entry in credentials for reason in [check_login(entry)] if reason]
-        if state == "accepted":
-            problems += [
-                f"{unit}: does not exist on this host, so it cannot be notified of a new password"
-                for unit in certificate_credentials.missing_units(credentials)
-            ]
-    except Failed as failure:
-        module.fail_json(msg=str(failure))
-    if problems:
-        module.fail_json(msg="; ".join(problems))
-    module.exit_json(changed=False)
+    module = AnsibleModule(argument_spec=credentials.ARGUMENTS, supports_check_mode=True)
+    credentials.execute(module, module.params, SERVICES)
 
 
 if __name__ == "__main__":

@@ -95,7 +95,8 @@ def main() -> None:
     try:
         architecture = elf.host_architecture(platform.machine())
         missing = images.find_missing(images.from_payload(payload["wanted"], architecture), images.list_installed())
-        images.require_available(missing, architecture, pull=module.params["pull"])
+        setting = "kubernetes_node_pull: true (in your own role, pull: true)"
+        images.require_available(missing, architecture, pull=module.params["pull"], setting=setting)
         to_upload = [image.sha256 for image in missing if image.sha256 and not image.url]
         to_upload = [digest for digest in to_upload if digest not in payload["files"]]
         if missing and not module.check_mode and not to_upload:

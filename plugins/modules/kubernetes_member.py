@@ -146,13 +146,14 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
     guard,
-    guard_options,
+    guard_spec,
     host_lock,
     refusals,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
     member as cluster_member,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock, lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
     kubeadm as kubernetes_kubeadm,
@@ -162,6 +163,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
     static,
     trust,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import create_adapter
 
 REQUIRED = ["address", "config", "server", "servers"]
 
@@ -209,13 +211,13 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
             params["renew_days"] * 86400,
             tuple(params["api_names"]),
         )
-        adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
+        adapter, lock = create_adapter(params["guard"]), create_lock(params["guard"])
         kubeadm = kubernetes_kubeadm.Kubeadm(params["config"], etcd=static.tag(static.current_manifests()["etcd"]))
         outcome = member.reconcile(spec, kubeadm, adapter, lock, check=check)
         if outcome.halted:
             module.warn(f"{params['name']}: {outcome.halted}")
         if check and any(step.startswith(("replace", "renew")) for step in outcome.steps):
-            guard_options.warn_if_refused(module, params["guard"])
+            refusals.predict(module, params["guard"], adapter, lock)
         steps = [*outcome.steps, *ensure_units(params, check=check)]
         return {**result, "steps": steps, "changed": bool(steps), "diff": member.ansible_diff(outcome)}
     if membership == kubernetes_kubeadm.MEMBER:
@@ -228,9 +230,9 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
             kubeadm.bootstrap()
         elif params["control_plane"]:
             spec = member.NodeSpec(params["name"], params["address"], params["timeout"])
-            etcd = guard_options.etcd(params["guard"])
+            etcd = lock_client(params["guard"])
             member.join(spec, kubeadm, etcd, params["server"])
-            guard.wait_for_sync(guard_options.adapter(params["guard"]), params["name"], None, params["timeout"])
+            guard.wait_for_sync(create_adapter(params["guard"]), params["name"], None, params["timeout"])
         else:
             kubernetes_kubeadm.clear_pod_network()
             member.check_version(kubeadm.version, params["cluster_version"])
@@ -257,7 +259,7 @@ def main() -> None:
             "units": {"type": "list", "elements": "str", "default": []},
             "effects": {"type": "dict", "default": {}},
             "bundles": {"type": "list", "elements": "str", "default": []},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
             "renew_days": {"type": "int", "default": 120},
             "api_names": {"type": "list", "elements": "str", "default": []},
             "timeout": {"type": "int", "default": 300},

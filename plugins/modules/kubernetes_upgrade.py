@@ -98,7 +98,8 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard as cluster_guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, refusals
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, refusals
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
     kubeadm as kubernetes_kubeadm,
@@ -109,6 +110,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
     upgrade,
     version,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import create_adapter
 
 
 def check_upgrade(module: AnsibleModule) -> dict[str, Any]:
@@ -138,10 +140,11 @@ def upgrade_control_plane(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade this host's static pods to the target version."""
     params, outcome = module.params, member.Outcome([], [])
     if module.check_mode:  # the new binaries have not been downloaded
-        guard_options.warn_if_refused(module, params["guard"])
+        if guard := params["guard"]:
+            refusals.predict(module, guard, create_adapter(guard), create_lock(guard))
         return {"changed": True, "steps": [f"bring the static pods to {params['version']}"]}
     spec = member.NodeSpec(params["name"], params["address"], params["timeout"])
-    adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
+    adapter, lock = create_adapter(params["guard"]), create_lock(params["guard"])
     pods = static.Pods(member.admin_client(), spec.name)
     member.replace_static_pods(spec, target_kubeadm(module), pods, adapter, lock, outcome=outcome, check=False)
     return {"changed": bool(outcome.steps), "steps": outcome.steps, "diff": member.ansible_diff(outcome)}
@@ -161,12 +164,12 @@ def upgrade_kubelet(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade this node's kubelet to the target version."""
     params, guard, guarded = module.params, module.params["guard"], None
     if guard:
-        guarded = guard_options.adapter(guard), guard_options.lock(guard)
+        guarded = create_adapter(guard), create_lock(guard)
     needed = upgrade.upgrade_node(
         params["name"], params["version"], params["timeout"], guarded, check=module.check_mode
     )
-    if needed and guard and module.check_mode:
-        guard_options.warn_if_refused(module, guard)
+    if needed and guarded and module.check_mode:
+        refusals.predict(module, guard, *guarded)
     return {"changed": needed}
 
 
@@ -187,7 +190,7 @@ def main() -> None:
             "address": {"type": "str"},
             "config": {"type": "str"},
             "servers": {"type": "list", "elements": "str", "default": []},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
             "timeout": {"type": "int", "default": 300},
         },
         required_if=[

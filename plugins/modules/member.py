@@ -142,142 +142,15 @@ seconds:
   returned: always
 """
 
-import time
-from collections.abc import Mapping, Sequence
-from contextlib import nullcontext
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    guard,
-    guard_options,
-    host_lock,
-    member,
-    refusals,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-
-
-def wait(params: Mapping[str, Any]) -> None:
-    """Wait until the member is ready. On timeout, raises Failed with the units' last log lines."""
-    ready = member.Ready(**{**params["ready"], "statuses": tuple(params["ready"]["statuses"])})
-    reason = until(lambda: member.probe(ready), params["timeout"])
-    if reason:
-        logs = "\n".join(last_log_lines(unit) for unit in params["units"])
-        raise Failed(f"{params['service']} is not ready after {params['timeout']} s: {reason}\n{logs}")
-
-
-def apply_steps(params: Mapping[str, Any], steps: Sequence[member.Step]) -> None:
-    """Apply the steps, and check that a started member is ready. Raises Failed."""
-    for step in steps:
-        member.apply_step(step, params["timeout"])
-    if params["state"] == "stopped":
-        # A unit that was stopped on purpose has not failed, even if it exited with an error while it was starting.
-        failed = [unit.name for unit in member.read_units(params["units"]) if unit.active == "failed"]
-        if failed:
-            run(["systemctl", "reset-failed", "--", *failed])
-        return
-    if steps:
-        member.require_running(member.read_units(params["units"]))
-    if params["ready"]:
-        wait(params)
-
-
-def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step]) -> str:
-    """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
-    stops = member.interrupted_units(steps)
-    if params["guard"]:
-        refusals.count(params["service"], 0)
-    if not params["guard"]:
-        apply_steps(params, steps)
-        return ""
-    adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
-    if not stops:
-        starts = any(step.verb == "start" and step.unit in adapter.units for step in steps)
-        with lock.starting() if starts else nullcontext():
-            apply_steps(params, steps)
-        return ""
-    # Start stopped units before the guard check: the cluster may need them to tolerate stopping the others.
-    remaining = [step for step in steps if step.verb not in ("enable", "start")]
-    for step in (step for step in steps if step not in remaining):
-        member.apply_step(step, params["timeout"])
-    request = guard.Stop(
-        params["guard"]["name"],
-        leader=bool(stops & adapter.units),
-        returns=params["state"] == "started",
-        timeout=params["timeout"],
-    )
-    return guard.stop(adapter, lock, request, lambda: apply_steps(params, remaining))
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._operations import member
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "service": {"type": "str", "required": True},
-            "units": {"type": "list", "elements": "str", "required": True},
-            "effects": {"type": "dict", "default": {}},
-            "bundles": {"type": "list", "elements": "str", "default": []},
-            "ready": {
-                "type": "dict",
-                "options": {
-                    "url": {"type": "str", "required": True},
-                    "ca": {"type": "path"},
-                    "certificate": {"type": "path"},
-                    "key": {"type": "path", "no_log": False},
-                    "statuses": {"type": "list", "elements": "int", "default": [200]},
-                    "user": {"type": "str"},
-                    "password": {"type": "str", "no_log": True},
-                },
-            },
-            "state": {"type": "str", "choices": ["started", "stopped"], "default": "started"},
-            "guard": guard_options.OPTION,
-            "restoring": {"type": "bool", "default": False},
-            "timeout": {"type": "int", "default": 120},
-        },
-        supports_check_mode=True,
-    )
-    params = module.params
-    start, successor = time.monotonic(), ""
-    reasons: list[str] = []
-    enabled: list[member.Step] = []
-    try:
-        if params["restoring"] and not module.check_mode:
-            host_lock.release(params["units"])
-        elif params["state"] == "started" and not params["restoring"]:
-            host_lock.check_held(params["units"])
-        if module.check_mode:
-            units = member.read_units(params["units"])
-        else:
-            changed = any(effect != "none" for effect in params["effects"].values())
-            units, enabled = member.prepare(params["units"], enable=params["state"] == "started", changed=changed)
-        if params["state"] == "started":
-            steps = member.plan(units, {**params["effects"], **guard_options.pending_effects(params["guard"])})
-        else:
-            steps = member.plan_stop(units)
-        if module.check_mode:
-            reasons = guard_options.warn_if_refused(module, params["guard"]) if member.interrupted_units(steps) else []
-        else:
-            successor = apply_guarded(params, steps)
-            steps = [*enabled, *steps]
-            engine.carried_out(params["bundles"], params["effects"])
-        for unit in units if params["state"] == "started" else ():
-            if unit.lacks_autostart:
-                module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
-    except guard.Refused as refusal:
-        refusals.fail(module, params["service"], refusal)
-    except (Failed, engine.Refused) as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(
-        changed=bool(steps),
-        steps=[f"{step.verb} {step.unit}" for step in steps],
-        successor=successor,
-        reasons=reasons,
-        seconds=round(time.monotonic() - start, 2),
-    )
+    module = AnsibleModule(argument_spec=member.ARGUMENTS, supports_check_mode=True)
+    member.execute(module, module.params, SERVICES)
 
 
 if __name__ == "__main__":

@@ -143,7 +143,8 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard as cluster_guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, refusals
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, refusals
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard, patroni, patroni_restart
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_reconcile import (
@@ -167,22 +168,19 @@ def restart(options: Mapping[str, Any], waiting: Sequence[str]) -> list[str]:
     if not waiting:
         return []
     adapter = guard.create_adapter(options)
-    return patroni_restart.rolling_restart(
-        adapter, lambda name: guard_options.lock({**options, "name": name}), SYNC_TIMEOUT
-    )
+    return patroni_restart.rolling_restart(adapter, lambda name: create_lock({**options, "name": name}), SYNC_TIMEOUT)
 
 
 def predict_restarts(module: AnsibleModule, options: Mapping[str, Any], outcome: Outcome) -> list[str]:
     """Return the restarts that would happen, and warn if the guard would currently refuse the first one."""
     if outcome.url is None or not (outcome.restart or outcome.restart_required):
         return []
-    state = guard.create_adapter(options).load()
+    adapter = guard.create_adapter(options)
+    state = adapter.load()
     members = outcome.restart_required or sorted(state.members)
-    guard_options.warn_if_refused(
-        module,
-        options,
-        patroni_restart.next_to_restart(state) or patroni_restart.first_to_restart(state, outcome.restart),
-    )
+    first = patroni_restart.next_to_restart(state) or patroni_restart.first_to_restart(state, outcome.restart)
+    options = {**options, "name": first or options["name"]}
+    refusals.predict(module, options, adapter, create_lock(options))
     return [f"restart {name}" for name in members]
 
 
@@ -198,7 +196,7 @@ def main() -> None:
             "client_cert": {"type": "path"},
             "client_key": {"type": "path", "no_log": False},
             "timeout": {"type": "int", "default": 30},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
         },
         required_together=[["username", "password"], ["client_cert", "client_key"]],
         supports_check_mode=True,

@@ -99,7 +99,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_options
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_spec
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import adopt, driver, recovery
@@ -190,7 +190,7 @@ def main() -> None:
             "replication_user": {"type": "str", "default": "replicator"},
             "prefix": {"type": "str", "required": True},
             "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
         },
         supports_check_mode=True,
     )

@@ -68,9 +68,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_options
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_spec
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup, patroni_rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard as postgresql_guard
@@ -118,7 +119,7 @@ def prepare_bootstrap(params: Mapping[str, Any]) -> list[str]:
             "key": client.encode_field(params["prefix"]),
             "range_end": client.encode_field(range_end(params["prefix"])),
         }
-        guard_options.etcd(params["guard"]).post("kv/deleterange", keys)
+        lock_client(params["guard"]).post("kv/deleterange", keys)
     return [loss.name for loss in losses]
 
 
@@ -129,7 +130,7 @@ def main() -> None:
             "stanza": {"type": "str", "required": True},
             "prefix": {"type": "str", "required": True},
             "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
         },
         supports_check_mode=True,
     )

@@ -139,8 +139,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
@@ -183,7 +184,7 @@ def cluster_lock(module: AnsibleModule) -> Iterator[None]:
     if module.check_mode:
         yield
         return
-    lock = guard_options.lock(module.params["guard"])
+    lock = create_lock(module.params["guard"])
     lock.join()
     try:
         yield
@@ -197,7 +198,7 @@ def run_step(module: AnsibleModule) -> dict[str, Any]:
     step = params["step"]
     if step == "release":
         if not module.check_mode:
-            guard_options.lock(params["guard"]).release()
+            create_lock(params["guard"]).release()
         return {"changed": False}
     with cluster_lock(module):
         if step == "inspect":
@@ -231,7 +232,7 @@ def main() -> None:
         argument_spec={
             **server.OPTIONS,
             "step": {"type": "str", "choices": choices, "required": True},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
             "prefix": {"type": "str", "required": True},
             "port": {"type": "int", "default": 5432},
             "target": {

@@ -141,7 +141,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, host_lock, unfinished
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, host_lock, unfinished
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
     driver,
@@ -192,7 +193,7 @@ def run_step(params: Mapping[str, Any], *, check_mode: bool) -> dict[str, Any]:
         return {}
     if check_mode:
         return {} if params["step"] == "release" else run_locked_step(params, check_mode=True)
-    lock = guard_options.lock(params["guard"])
+    lock = create_lock(params["guard"])
     if params["step"] == "release":
         lock.release()
         return {}
@@ -212,7 +213,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "step": {"type": "str", "choices": choices, "required": True},
-            "guard": guard_options.OPTION,
+            "guard": guard_spec.OPTION,
             "version": {"type": "int"},
             "to": {"type": "int", "default": 0},
             "rollback": {"type": "bool", "default": False},

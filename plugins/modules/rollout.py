@@ -91,27 +91,13 @@ leaders:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rollout import steps
-from ansible_collections.holdfast.platform.plugins.module_utils._status import members
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._operations import rollout
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "step": {"type": "str", "choices": list(steps.STEPS), "required": True},
-            "name": {"type": "str", "default": ""},
-            "members": members.OPTION,
-            "entry": {"type": "dict", "default": {}},
-            "healthy": {"type": "list", "elements": "str", "default": []},
-            "target": {"type": "str", "default": ""},
-            "timeout": {"type": "int", "default": 600},
-        },
-    )
-    try:
-        module.exit_json(**{"changed": False, **steps.STEPS[module.params["step"]](module.params)})
-    except (Failed, OSError) as error:
-        module.fail_json(msg=str(error))
+    module = AnsibleModule(argument_spec=rollout.ARGUMENTS)
+    rollout.execute(module, module.params, SERVICES)
 
 
 if __name__ == "__main__":

@@ -95,33 +95,15 @@ skipped_services:
   returned: with O(operation=triage)
 """
 
-from dataclasses import asdict
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rollout import journal
-from ansible_collections.holdfast.platform.plugins.module_utils._status import host, members
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._operations import status
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={"members": members.OPTION, "timeout": {"type": "int", "default": 5}},
-        supports_check_mode=True,
-    )
-    params = module.params
-    try:
-        reports = members.check(params["members"], params["timeout"])
-    except Failed as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(
-        changed=False,
-        members={service: asdict(report) for service, report in reports.items()},
-        backups=host.backups(),
-        certificates=host.certificates(params["members"]),
-        reboot=host.reboot_reason(),
-        journal=journal.read(),
-    )
+    module = AnsibleModule(argument_spec=status.ARGUMENTS, supports_check_mode=True)
+    status.execute(module, module.params, SERVICES)
 
 
 if __name__ == "__main__":

@@ -76,6 +76,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate import trust
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.login import offers_tls
 
 
 def main() -> None:
@@ -95,7 +96,7 @@ def main() -> None:
     )
     if module.params["payload"] is None:
         module.fail_json(msg="this module can only be called by its action plugin")
-    request = trust.TrustCheck.of(module.params["payload"])
+    request = trust.TrustCheck.of(module.params["payload"], offers_tls)
     run_check = {"accepted": trust.check_accepted, "served": trust.check_served, "refused": trust.check_rejected}[
         module.params["state"]
     ]

@@ -96,104 +96,15 @@ seconds:
   returned: always
 """
 
-import time
-from collections.abc import Mapping
-from dataclasses import replace
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    guard as cluster_guard,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    guard_options,
-    member,
-    refusals,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    upgrade as cluster_upgrade,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host import packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-
-
-def read(params: Mapping[str, Any], *, check: bool) -> cluster_upgrade.Pending:
-    """Read the pending work from the host. check: the package lists were not updated beforehand. Raises Failed."""
-    read_pending = cluster_upgrade.preview if check else cluster_upgrade.read
-    pending = read_pending(params["packages"], params["units"])
-    if not params["stops"]:
-        return pending
-    # A stopped unit may be left over from an upgrade that was interrupted before the restart.
-    stopped = {unit.name for unit in member.read_units(sorted(set(params["packages"].values()))) if not unit.is_running}
-    return replace(pending, units=[unit for unit in params["units"] if unit in {*pending.units, *stopped}])
-
-
-def install_and_restart(params: Mapping[str, Any], due: cluster_upgrade.Pending) -> None:
-    """Install the pending packages and restart their units. Raises Failed."""
-    if due.packages:
-        for unit in reversed(due.units if params["stops"] else ()):
-            member.apply_step(member.Step("stop", unit), params["timeout"])
-        cluster_upgrade.install(due.packages)
-    for unit in due.units:
-        member.apply_step(member.Step("restart", unit), params["timeout"])
-    member.require_running(member.read_units(params["units"]))
-
-
-def upgrade(params: Mapping[str, Any], due: cluster_upgrade.Pending) -> str:
-    """Upgrade the member under the guard. Returns the new leader, if any."""
-    if not params["guard"]:
-        install_and_restart(params, due)
-        return ""
-    adapter, lock = guard_options.adapter(params["guard"]), guard_options.lock(params["guard"])
-    request = cluster_guard.Stop(
-        params["guard"]["name"], leader=bool(set(due.units) & adapter.units), timeout=params["timeout"]
-    )
-    return cluster_guard.stop(adapter, lock, request, lambda: install_and_restart(params, due))
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._operations import upgrade
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "service": {"type": "str", "required": True},
-            "packages": {"type": "dict", "required": True},
-            "units": {"type": "list", "elements": "str", "required": True},
-            "state": {"type": "str", "choices": ["fetched", "upgraded"], "default": "upgraded"},
-            "guard": guard_options.OPTION,
-            "stops": {"type": "bool", "default": False},
-            "timeout": {"type": "int", "default": 300},
-        },
-        supports_check_mode=True,
-    )
-    params, start = module.params, time.monotonic()
-    extra: dict[str, Any] = {}
-    try:
-        if params["state"] == "fetched":
-            if not module.check_mode:
-                packages.allow_services()  # a run that was killed during installation may have left starts blocked
-                pending = cluster_upgrade.fetch(params["packages"], params["units"])
-            else:
-                pending = read(params, check=True)
-            guard = params["guard"]
-            extra["leads"] = bool(guard) and guard_options.adapter(guard).load().is_leader(guard["name"])
-            changed = False
-        else:
-            pending = read(params, check=module.check_mode)
-            changed = bool(pending.packages or pending.units)
-            if changed and module.check_mode:
-                guard_options.warn_if_refused(module, params["guard"])
-            extra["successor"] = upgrade(params, pending) if changed and not module.check_mode else ""
-    except cluster_guard.Refused as refusal:
-        refusals.fail(module, params["service"], refusal)
-    except Failed as error:
-        module.fail_json(msg=f"{params['service']}: {error}")
-    module.exit_json(
-        changed=changed,
-        packages=[f"{name} {change}" for name, change in pending.packages.items()],
-        units=list(pending.units),
-        seconds=round(time.monotonic() - start, 1),
-        **extra,
-    )
+    module = AnsibleModule(argument_spec=upgrade.ARGUMENTS, supports_check_mode=True)
+    upgrade.execute(module, module.params, SERVICES)
 
 
 if __name__ == "__main__":

@@ -19,11 +19,18 @@ LAB = "molecule"
 
 def fast() -> list[Step]:
     """Return the steps that need no Ansible process, root or containers."""
-    return [steps.mypy(), steps.ruff(), steps.unit("unit", "-m", "not ansible")]
+    return [steps.mypy(), steps.ruff(), steps.import_linter(), steps.unit("unit", "-m", "not ansible")]
 
 
 def lint() -> list[Step]:
-    return [steps.ansible_lint(), steps.mypy(), steps.ruff(), steps.yamllint(), steps.actionlint()]
+    return [
+        steps.ansible_lint(),
+        steps.mypy(),
+        steps.ruff(),
+        steps.import_linter(),
+        steps.yamllint(),
+        steps.actionlint(),
+    ]
 
 
 def without_lab() -> list[Step]:

@@ -64,6 +64,12 @@ def mypy() -> Step:
     return Step("mypy", [("mypy",), *(("mypy", script) for script in host_scripts())], shared=True)
 
 
+def import_linter() -> Step:
+    return Step(
+        "import-linter", [("lint-imports", "--no-cache")], environment={"PYTHONPATH": "collections"}, shared=True
+    )
+
+
 def yamllint() -> Step:
     return Step("yamllint", [("yamllint", "--strict", ".")], shared=True)
 

@@ -91,19 +91,18 @@ def _is_present(image: Image, has: Mapping[str, str]) -> bool:
     return manifest is not None and matches
 
 
-def require_available(images: Sequence[Image], architecture: str, *, pull: bool) -> None:
-    """Raise Failed if one of the images can be neither imported nor pulled."""
+def require_available(images: Sequence[Image], architecture: str, *, pull: bool, setting: str) -> None:
+    """Raise Failed if one of the images can be neither imported nor pulled. setting: the one that allows pulling."""
     unavailable = [image for image in images if not image.sha256]
     if not pull and (pinned := [image.reference for image in unavailable if image.digest]):
         raise Failed(
-            f"{', '.join(pinned)}: the lock file pins the registry's digest, but this host may not pull images; set "
-            "kubernetes_node_pull: true (in your own role, pull: true)"
+            f"{', '.join(pinned)}: the lock file pins the registry's digest, but this host may not pull images; "
+            f"set {setting}"
         )
     if unavailable and not pull:
         raise Failed(
             f"{', '.join(image.reference for image in unavailable)} for {architecture}: the mirror has no archive; "
-            "allow hosts to pull images with kubernetes_node_pull: true (in your own role, pull: true). In a lab, "
-            "fill the mirror (`make mirror`)"
+            f"allow hosts to pull images with {setting}. In a lab, fill the mirror (`make mirror`)"
         )
 
 

@@ -17,16 +17,13 @@ import string
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import logins
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks, Services
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import read_units
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import ApiKeys, Login, Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-
-if TYPE_CHECKING:
-    from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.keys import Keys
 
 #: Pending reloads and restarts, as {unit: effect}. Kept on disk so that an interrupted run does not lose them.
 PENDING = Path("/var/lib/holdfast/credentials/pending.json")
@@ -41,6 +38,7 @@ class Credential:
     secret: the secret's path, for messages. content: a template with $user and $password; by default a JSON object.
     unit, effect: the unit to reload or restart after a change; no unit if the application rereads the file itself.
     api_key: the declaration of an API key to use instead of the password. key: that key's fields, written to the file.
+    hooks: those of the service that accepts the login.
     """
 
     secret: str
@@ -55,6 +53,7 @@ class Credential:
     login: Login | None = None
     api_key: Mapping[str, Any] | None = None
     key: Mapping[str, str] = field(default_factory=dict, repr=False)
+    hooks: Hooks = field(default_factory=Hooks, repr=False)
 
     @property
     def data(self) -> bytes:
@@ -83,6 +82,7 @@ OPTIONS: dict[str, Any] = {
         "type": "dict",
         "options": {
             "kind": _REQUIRED,
+            "hooks": _OPTIONAL_STRING,
             "name": _OPTIONAL_STRING,
             "hosts": {"type": "list", "elements": "str", "required": True},
             "port": {"type": "int", "default": 0},
@@ -104,7 +104,7 @@ OPTIONS: dict[str, Any] = {
 }
 
 
-def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
+def parse(entries: Sequence[Mapping[str, Any]], services: Services) -> list[Credential]:
     """Parse a task's credential list, which matches OPTIONS. Raises Failed with the entry, key and cause."""
     credentials: list[Credential] = []
     for number, entry in enumerate(entries):
@@ -114,6 +114,7 @@ def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
         if entry["path"] and path in (other.path for other in credentials):
             raise Failed(f"{where}.path: {path} is listed twice; each credential needs its own file")
         login, parts = entry["login"], USER if entry["api_key"] is None else KEY
+        hooks = services.find(login["kind"]) if login else Hooks()
         try:
             text = string.Template(entry["content"]).substitute({part: f"\0{part}" for part in parts})
         except (KeyError, ValueError) as error:
@@ -122,11 +123,8 @@ def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
                 f"{where}.content: {error} has no value; allowed are {allowed}, and $$ for a literal $"
             ) from None
         if entry["api_key"] is not None:
-            if not login or login["kind"] != "elasticsearch":
-                raise Failed(
-                    f"{where}.api_key: {entry['secret']} is not an Elasticsearch login; "
-                    "only Elasticsearch issues API keys"
-                )
+            if not login or login["kind"] not in hooks.api_keys:
+                raise Failed(f"{where}.api_key: {entry['secret']} is not a login of a service that issues API keys")
             if not entry["path"]:
                 raise Failed(f"{where}.path: is missing; an API key is stored only in its file")
             if not re.fullmatch(r"(\d+[dhms])?", expiration := entry["api_key"]["expiration"]):
@@ -136,8 +134,8 @@ def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
                 )
             if entry["content"] and "\0encoded" not in text:
                 raise Failed(f"{where}.content: must contain $encoded; an API key is stored only in its file")
-        if login and login["kind"] not in logins.KINDS:
-            raise Failed(f"{where}.login.kind: '{login['kind']}' is not one of {', '.join(logins.KINDS)}")
+        if login and login["kind"] not in hooks.logins:
+            raise Failed(f"{where}.login.kind: '{login['kind']}' is unknown; set `hooks` in its descriptor")
         credentials.append(
             Credential(
                 **{
@@ -146,7 +144,8 @@ def parse(entries: Sequence[Mapping[str, Any]]) -> list[Credential]:
                 },
                 path=path,
                 group=entry["group"] or entry["owner"],
-                login=Login(**{**login, "hosts": tuple(login["hosts"])}) if login else None,
+                login=Login.of(login) if login else None,
+                hooks=hooks,
             )
         )
     return credentials
@@ -199,16 +198,14 @@ def _ensure_present(credentials: Sequence[Credential], *, check: bool) -> tuple[
     return changed, written
 
 
-def _keys(credential: Credential, *, check: bool = True) -> Keys | None:
+def _keys(credential: Credential, *, check: bool = True) -> ApiKeys | None:
     """Return the API key manager for a credential's file, or None if the credential uses a password."""
     if credential.api_key is None or credential.login is None:
         return None
-    # Imported lazily, because the host compiles every module that is imported.
-    from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client, keys  # noqa: PLC0415
-
-    login = credential.login
-    api = client.Client({host: login.url(host) for host in login.hosts}, login.ca, credential.user, credential.password)
-    return keys.Keys(api, credential.path, credential.api_key, check=check)
+    create = credential.hooks.api_keys[credential.login.kind]
+    return create(
+        credential.login, credential.user, credential.password, credential.path, credential.api_key, check=check
+    )
 
 
 def write(credentials: Sequence[Credential], *, check: bool) -> list[Credential]:
@@ -343,7 +340,7 @@ def _servers(credential: Credential) -> list[tuple[Login, str]]:
 def _try_login(credential: Credential, login: Login, host: str) -> tuple[str, str]:
     """Log in to one host and return the status ('in', 'refused' or 'unknown') and the error."""
     try:
-        logins.get(login.kind)(login, host, credential.user, credential.password)
+        credential.hooks.logins[login.kind](login, host, credential.user, credential.password)
     except Refused as refusal:
         return "refused", str(refusal)
     except Failed as failure:

@@ -20,7 +20,6 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.login import SSL_REQUEST
 
 BASE = Path("/etc/holdfast")
 
@@ -30,11 +29,12 @@ _PARTIAL_CHAIN = 0x80000
 
 @dataclass(frozen=True)
 class Port:
-    """A TLS port of this host. TLS starts immediately or after an SSLRequest."""
+    """A TLS port of this host. TLS starts immediately or after `starttls`, which returns whether the server agreed."""
 
     name: str
     address: str
     number: int
+    starttls: Callable[[socket.socket], bool] | None = None
 
 
 @dataclass(frozen=True)
@@ -50,9 +50,10 @@ class TrustCheck:
     issuer: str
 
     @classmethod
-    def of(cls, payload: Mapping[str, Any]) -> TrustCheck:
+    def of(cls, payload: Mapping[str, Any], starttls: Callable[[socket.socket], bool]) -> TrustCheck:
         """Parse the controller's payload."""
-        return cls(tuple(Port(**port) for port in payload["ports"]), payload["probes"], payload["issuer"])
+        ports = tuple(Port(**port, starttls=starttls) for port in payload["ports"])
+        return cls(ports, payload["probes"], payload["issuer"])
 
 
 def check_accepted(request: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
@@ -147,9 +148,9 @@ def handshake(port: Port, client: Path, issuer: str = "", timeout: float = 5) ->
         context.verify_flags |= ssl.VerifyFlags(_PARTIAL_CHAIN)
         context.load_verify_locations(cadata=issuer)
     try:
-        for send_ssl_request in (True, False):
+        for starttls in (port.starttls, None):
             with socket.create_connection((port.address, port.number), timeout) as plain:
-                if send_ssl_request and not _offers_tls(plain):
+                if starttls and not starttls(plain):
                     continue
                 with context.wrap_socket(plain):
                     return ""
@@ -158,15 +159,6 @@ def handshake(port: Port, client: Path, issuer: str = "", timeout: float = 5) ->
     except OSError as error:
         return str(error)
     return ""
-
-
-def _offers_tls(plain: socket.socket) -> bool:
-    """Return whether the server speaks the PostgreSQL protocol and offers TLS. Other servers reject the request."""
-    try:
-        plain.sendall(SSL_REQUEST)
-        return plain.recv(1) == b"S"
-    except OSError:
-        return False
 
 
 def _verifies(options: Sequence[str], chain: Path) -> bool:

@@ -132,7 +132,7 @@ def predict_refusal(adapter: Adapter, lock: Lock, name: str) -> list[str]:
     try:
         holder = lock.current_holder()
     except Failed as error:
-        return [*reasons, f"cannot access the cluster lock in etcd: {error}"]
+        return [*reasons, str(error)]
     return [*reasons, f"another controller is active: {holder}"] if holder else reasons
 
 
@@ -218,7 +218,7 @@ def stop(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], c
             acquire_lock(adapter, lock, request.name, clock)
         except Refused:
             raise
-        except Failed as error:  # a full etcd cannot store the lock, so also report that it is full
+        except Failed as error:  # the cluster may store its own lock, so also report its problems
             raise Refused(request.name, [*adapter.load().reasons(request.name), str(error)]) from error
         state = wait_until_stoppable(adapter, lock, request.name, clock, request.timeout)
         if request.leader:

@@ -18,6 +18,7 @@ OPTION: dict[str, Any] = {
     "type": "dict",
     "options": {
         "kind": {"type": "str", "required": True},
+        "hooks": {"type": "str", "default": ""},
         "name": {"type": "str", "required": True},
         "members": {"type": "dict", "required": True},
         "access": {"type": "dict", "required": True, "options": _ACCESS},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lock in etcd that admits one member at a time across all controllers, and lasts as long as the holding process.
+"""A lock that admits one member at a time across all controllers, and lasts as long as the holding process.
 
 The keys are under the service's prefix and bound to a lease that a thread renews: `waiting/<member>` for each queued
 member, `lock` for the holder, and `starting/<member>` for each member that was down and starts without the lock. If
@@ -21,16 +21,8 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass
-from typing import Any
+from typing import Protocol
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
-    NOT_FOUND,
-    Client,
-    Refused,
-    decode_field,
-    encode_field,
-    revoke_lease,
-)
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 #: Lease TTL in seconds.
@@ -52,16 +44,51 @@ class Holder:
         return f"{run} has held the lock for {self.host} (process {self.pid} on that host) since {self.since}"
 
 
+class LeaseExpired(Failed):
+    """A key cannot be bound to a lease that has expired."""
+
+
+class Store(Protocol):
+    """A consistent key-value store with leases. Every method raises Failed if it is unreachable."""
+
+    #: The store's name in messages.
+    name: str
+
+    def grant(self, ttl: int) -> str:
+        """Return a new lease that expires after `ttl` seconds."""
+
+    def renew(self, lease: str) -> bool:
+        """Renew a lease, and return whether it was still valid."""
+
+    def remaining(self, lease: str) -> int:
+        """Return the seconds until a lease expires."""
+
+    def revoke(self, lease: str) -> None:
+        """End a lease and delete its keys, unless it has already expired."""
+
+    def put(self, key: str, value: str, lease: str = "") -> None:
+        """Write a key. Without a lease, it persists."""
+
+    def create(self, key: str, value: str, lease: str) -> tuple[str, str] | None:
+        """Write a key that does not exist, or else return its value and lease. Raises LeaseExpired."""
+
+    def get(self, key: str) -> tuple[str, str] | None:
+        """Return the value and the lease of a key, if it exists."""
+
+    def names(self, directory: str) -> list[str]:
+        """Return the keys under a prefix that ends with `/`, without that prefix."""
+
+
 class Lock:
     """The lock of one cluster.
 
-    client connects to etcd; keeper is the client of the thread that renews the lease. prefix ends with `/`.
+    keeper is a second connection to the store, for the thread that renews the lease. prefix ends with `/`.
     wait_timeout is how many seconds to wait for another controller's lock: longer than a dead controller can hold it.
     """
 
-    def __init__(self, client: Client, keeper: Client, prefix: str, controller: str, host: str) -> None:
-        """Store the etcd clients and the identity of the requester."""
-        self.client, self.keeper, self.prefix = client, keeper, prefix
+    def __init__(self, store: Store, keeper: Store, prefix: str, controller: str, host: str) -> None:
+        """Store the connections and the identity of the requester."""
+        self.store, self.keeper, self.prefix = store, keeper, prefix
         self.wait_timeout: float = LEASE_TTL + 10
         self.me = Holder(controller, host, os.getpid(), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         self._lease = ""
@@ -78,23 +105,27 @@ class Lock:
         self._end.set()
         if kind and self._stopping:
             with contextlib.suppress(Failed):
-                value = encode_field(json.dumps(asdict(self.me)))
-                self.client.post("kv/put", {"key": encode_field(f"{self.prefix}failed"), "value": value})
+                self.store.put(f"{self.prefix}failed", json.dumps(asdict(self.me)))
         if self._lease:
             with contextlib.suppress(Failed):
-                revoke_lease(self.client, self._lease)
+                self.store.revoke(self._lease)
             self._lease = ""
 
     def announce(self) -> None:
-        """Queue for the lock. Raises Failed if etcd is unreachable."""
-        try:
+        """Queue for the lock. Raises Failed if the store is unreachable."""
+        with self._accessing():
             self._publish("waiting")
+
+    @contextlib.contextmanager
+    def _accessing(self) -> Iterator[None]:
+        try:
+            yield
         except Failed as error:
-            raise Failed(f"cannot access the cluster lock in etcd: {error}") from error
+            raise Failed(f"cannot access the cluster lock in {self.store.name}: {error}") from error
 
     @contextlib.contextmanager
     def starting(self) -> Iterator[None]:
-        """Notify the other members that this one is starting, if etcd is reachable."""
+        """Notify the other members that this one is starting, if the store is reachable."""
         try:
             with contextlib.suppress(Failed):
                 self._publish("starting")
@@ -103,18 +134,17 @@ class Lock:
             self.__exit__()
 
     def starting_members(self) -> list[str]:
-        """Return the other members that are starting, if etcd is reachable."""
+        """Return the other members that are starting, if the store is reachable."""
         with contextlib.suppress(Failed):
             return self._members_with_status("starting")
         return []
 
     def _publish(self, what: str) -> None:
         self._grant()
-        key, value = f"{self.prefix}{what}/{self.me.host}", json.dumps(asdict(self.me))
-        self.client.post("kv/put", {"key": encode_field(key), "value": encode_field(value), "lease": self._lease})
+        self.store.put(f"{self.prefix}{what}/{self.me.host}", json.dumps(asdict(self.me)), self._lease)
 
     def _grant(self) -> None:
-        self._start_renewal(str(self.client.post("lease/grant", {"TTL": LEASE_TTL})["ID"]))
+        self._start_renewal(self.store.grant(LEASE_TTL))
 
     def _start_renewal(self, lease: str) -> None:
         """Start renewing a lease in the background."""
@@ -127,10 +157,9 @@ class Lock:
             with contextlib.suppress(Failed):
                 self._renew_once(self.keeper, lease)
 
-    def _renew_once(self, client: Client, lease: str) -> bool:
+    def _renew_once(self, store: Store, lease: str) -> bool:
         """Renew a lease once, and return whether it was still valid."""
-        response = client.post("lease/keepalive", {"ID": lease}).get("result", {})
-        if int(response.get("TTL", 0)) <= 0:
+        if not store.renew(lease):
             return False
         self._renewed = time.monotonic()
         return True
@@ -138,7 +167,7 @@ class Lock:
     def confirm_held(self) -> None:
         """Mark the member as stopping. Raises Failed if the lease may have expired: the lock may have a new holder."""
         if time.monotonic() - self._renewed > LEASE_TTL * 0.8:
-            raise Failed("the cluster lock in etcd was lost: its lease could not be renewed")
+            raise Failed(f"the cluster lock in {self.store.name} was lost: its lease could not be renewed")
         self._stopping = True
 
     def waiting_members(self) -> list[str]:
@@ -147,15 +176,7 @@ class Lock:
 
     def _members_with_status(self, what: str) -> list[str]:
         """Return the other members that have published this status."""
-        start = f"{self.prefix}{what}/"
-        body = {
-            "key": encode_field(start),
-            "range_end": encode_field(start[:-1] + chr(ord("/") + 1)),
-            "keys_only": True,
-        }
-        entries = self.client.post("kv/range", body).get("kvs", ())
-        names = (decode_field(item["key"]).removeprefix(start) for item in entries)
-        return sorted(name for name in names if name != self.me.host)
+        return sorted(name for name in self.store.names(f"{self.prefix}{what}/") if name != self.me.host)
 
     def take(self) -> Holder | None:
         """Acquire the lock, or return its holder. A lease that expired while waiting is requested again.
@@ -164,9 +185,7 @@ class Lock:
         """
         try:
             holder = self._take()
-        except Refused as refusal:
-            if refusal.code != NOT_FOUND:
-                raise
+        except LeaseExpired:
             self.announce()
             holder = self._take()
         failed = None if holder else self._read("failed")
@@ -175,21 +194,9 @@ class Lock:
         return holder
 
     def _take(self) -> Holder | None:
-        key = encode_field(f"{self.prefix}lock")
-        put = {"key": key, "value": encode_field(json.dumps(asdict(self.me))), "lease": self._lease}
-        response = self.client.post(
-            "kv/txn",
-            {
-                "compare": [{"key": key, "target": "CREATE", "result": "EQUAL", "create_revision": "0"}],
-                "success": [{"request_put": put}],
-                "failure": [{"request_range": {"key": key}}],
-            },
-        )
-        if response.get("succeeded"):
-            return None
-        entry = response["responses"][0]["response_range"]["kvs"][0]
+        entry = self.store.create(f"{self.prefix}lock", json.dumps(asdict(self.me)), self._lease)
         # After a lost response, the client retries and finds its own key.
-        return None if entry.get("lease") == self._lease else _holder(entry)
+        return None if entry is None or entry[1] == self._lease else _holder(entry[0])
 
     def join(self, sleep: Callable[[float], None] = time.sleep) -> None:
         """Acquire the lock for a multi-step run, or continue with it if this run already holds it.
@@ -210,12 +217,12 @@ class Lock:
                 continue
             holder, lease = current
             if self.same_run(holder):
-                if self._renew_once(self.client, lease):
+                if self._renew_once(self.store, lease):
                     self._start_renewal(lease)
                     return
                 sleep(1)
                 continue
-            previous_ttl, ttl = ttl, int(self.client.post("lease/timetolive", {"ID": lease}).get("TTL", 0))
+            previous_ttl, ttl = ttl, self.store.remaining(lease)
             if previous_ttl is not None and ttl > previous_ttl:
                 raise Failed(f"another controller is active: {holder}. If it was killed, its last step will finish")
             sleep(1)
@@ -224,24 +231,25 @@ class Lock:
         """End a step. The next step of this run must start within one lease TTL."""
         self._end.set()
         with contextlib.suppress(Failed):
-            self._renew_once(self.client, self._lease)
+            self._renew_once(self.store, self._lease)
         self._lease = ""
 
     def release(self) -> None:
         """Release the lock that the steps of this run held."""
         current = self._read("lock")
         if current and self.same_run(current[0]):
-            revoke_lease(self.client, current[1])
+            self.store.revoke(current[1])
 
     def current_holder(self) -> Holder | None:
-        """Return the lock holder without acquiring the lock. Raises Failed if etcd is unreachable."""
-        current = self._read("lock")
+        """Return the lock holder without acquiring the lock. Raises Failed if the store is unreachable."""
+        with self._accessing():
+            current = self._read("lock")
         return current[0] if current else None
 
     def _read(self, key: str) -> tuple[Holder, str] | None:
         """Return the holder stored in a key, and the lease that the key is bound to."""
-        entries = self.client.post("kv/range", {"key": encode_field(f"{self.prefix}{key}")}).get("kvs", ())
-        return (_holder(entries[0]), str(entries[0].get("lease", "0"))) if entries else None
+        entry = self.store.get(f"{self.prefix}{key}")
+        return (_holder(entry[0]), entry[1]) if entry else None
 
     def same_run(self, holder: Holder) -> bool:
         """Return whether the holder belongs to this run, and so will release the lock by itself."""
@@ -252,7 +260,7 @@ class Unlocked(Lock):
     """A no-op lock, for a service whose play already processes one member at a time."""
 
     def __init__(self) -> None:
-        """Initialize without an etcd client."""
+        """Initialize without a store."""
         self.wait_timeout = 0
 
     def __exit__(self, *_: object) -> None:
@@ -290,9 +298,9 @@ class Unlocked(Lock):
         """Return None: there is no holder."""
 
 
-def _holder(entry: dict[str, Any]) -> Holder:
-    """Parse the holder from a key-value entry."""
+def _holder(value: str) -> Holder:
+    """Parse the holder from the value of a key."""
     try:
-        return Holder(**json.loads(decode_field(entry["value"])))
-    except (KeyError, TypeError, ValueError):
+        return Holder(**json.loads(value))
+    except (TypeError, ValueError):
         return Holder("", "an unknown member", 0, "an unknown time")

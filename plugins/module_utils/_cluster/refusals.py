@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Adapter, Refused, predict_refusal
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 
 if TYPE_CHECKING:
@@ -42,3 +44,11 @@ def fail(module: AnsibleModule, service: str, refusal: Refused, about: str = "")
     """Count the refusal and fail the module. about: the message prefix, by default the service."""
     count(service)
     module.fail_json(msg=f"{about or service}: {refusal}", reasons=refusal.reasons)
+
+
+def predict(module: AnsibleModule, options: Mapping[str, Any], adapter: Adapter, lock: Lock) -> list[str]:
+    """Warn in check mode if the guard of this `guard` option would refuse to stop its member. Return the reasons."""
+    reasons = predict_refusal(adapter, lock, options["name"])
+    if reasons:
+        module.warn(f"a run would be refused: {options['kind']}: {Refused(options['name'], reasons)}")
+    return reasons

@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import Ready, probe
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
@@ -85,3 +86,6 @@ def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     files = {name: options["access"][name] for name in ("ca", "certificate", "key")}
     return Adapter({name: Ready(url, **files) for name, url in options["members"].items()}, options["program"])
+
+
+HOOKS = Hooks(guards={"replicas": create_adapter})

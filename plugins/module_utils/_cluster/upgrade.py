@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import versions
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
 from ansible_collections.holdfast.platform.plugins.module_utils._host import packages as host_packages
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
@@ -43,7 +43,9 @@ class Pending:
     units: Sequence[str] = ()
 
 
-def decide(packages: Sequence[Package], owners: Mapping[str, str], started: Mapping[str, float]) -> Pending:
+def decide(
+    packages: Sequence[Package], owners: Mapping[str, str], started: Mapping[str, float], services: Services
+) -> Pending:
     """Return the pending work. Raises Failed if a package must not be upgraded to its candidate.
 
     owners: the unit that runs each package. started: each unit's start time (Unix time; 0 if it is not running), in
@@ -54,7 +56,11 @@ def decide(packages: Sequence[Package], owners: Mapping[str, str], started: Mapp
         for package in packages
         if package.installed and package.candidate and package.candidate != package.installed
     ]
-    reasons = [versions.get(one.name)(one.installed, one.candidate) for one in changing if one.name in versions.KINDS]
+    reasons = [
+        refusal(package.installed, package.candidate)
+        for package in changing
+        if (refusal := services.find(package.name).refusals.get(package.name))
+    ]
     if any(reasons):
         raise Failed(f"nothing was changed: {'; and '.join(filter(None, reasons))}")
     newer = {package.name: f"{package.installed} -> {package.candidate}" for package in changing}
@@ -82,12 +88,12 @@ def started(shown: str, unit: str) -> float:
     return 0.0
 
 
-def read(owners: Mapping[str, str], units: Sequence[str], options: Sequence[str] = ()) -> Pending:
+def read(owners: Mapping[str, str], units: Sequence[str], services: Services, options: Sequence[str] = ()) -> Pending:
     """Query apt, dpkg and systemd for pending work. options: apt options. Raises Failed."""
     policy = host_packages.parse_policy(run(["apt-cache", *options, "policy", *owners]).out)
     packages = [Package(name, *policy.get(name, ("", "")), unpacked=_unpacked(name)) for name in owners]
     output = run(["systemctl", "show", "--timestamp=us+utc", "-p", "Id,ExecMainStartTimestamp", "--", *units]).out
-    return decide(packages, owners, {unit: started(output, unit) for unit in units})
+    return decide(packages, owners, {unit: started(output, unit) for unit in units}, services)
 
 
 def _unpacked(name: str) -> float:
@@ -96,19 +102,19 @@ def _unpacked(name: str) -> float:
     return max((path.stat().st_mtime for path in paths if path.exists()), default=0.0)
 
 
-def preview(owners: Mapping[str, str], units: Sequence[str]) -> Pending:
+def preview(owners: Mapping[str, str], units: Sequence[str], services: Services) -> Pending:
     """Return the pending work according to fresh package lists, without changing the host's lists. Raises Failed."""
     with tempfile.TemporaryDirectory() as lists:
         Path(lists).chmod(0o755)  # apt downloads as its own user
         options = [f"-oDir::State::Lists={lists}", "-oDir::Cache::pkgcache=", "-oDir::Cache::srcpkgcache="]
         host_packages.apt("update", "--error-on=any", *options)
-        return read(owners, units, options)
+        return read(owners, units, services, options)
 
 
-def fetch(owners: Mapping[str, str], units: Sequence[str]) -> Pending:
+def fetch(owners: Mapping[str, str], units: Sequence[str], services: Services) -> Pending:
     """Update the package lists and download the pending packages without installing them. Raises Failed."""
     host_packages.apt("update", "--error-on=any")
-    pending = read(owners, units)
+    pending = read(owners, units, services)
     for path in ("/usr", "/var"):
         free = os.statvfs(path).f_bavail * os.statvfs(path).f_frsize
         if pending.packages and free < MIN_FREE_BYTES:

@@ -100,6 +100,3 @@ class Adapter:
 def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter(options["members"], Access(options["access"]["ca"], [options["access"]["password"]]))
-
-
-GUARDS = {"consul": create_adapter}

@@ -14,6 +14,3 @@ def check_token(login: Login, host: str, user: str, password: str) -> None:  # n
     with consul.Client([login.url(host)], ca=login.ca, token=password) as client:
         if refusal := client.token_refusal():
             raise Refused(refusal)
-
-
-LOGINS = {"consul": check_token}

@@ -28,6 +28,3 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     highest_index = max((server.index for server in servers), default=0)
     lags = {server.name: highest_index - server.index for server in servers if server.alive and not server.leader}
     return Report(role="leader", leader=True, lags=lags, lag_unit="entries")
-
-
-STATUS = {"consul": report}

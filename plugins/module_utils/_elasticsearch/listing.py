@@ -35,6 +35,3 @@ def repositories(_service: str) -> list[Repository]:
         ]
         result.append(Repository(name, backups=backups, error="; ".join(errors)))
     return result
-
-
-LISTINGS = {"elasticsearch": repositories}

@@ -6,6 +6,9 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys
@@ -30,4 +33,7 @@ def log_in_with_key(login: Login, host: str, identity: str, encoded: str) -> Non
         )
 
 
-LOGINS = {"elasticsearch": log_in, "elasticsearch_key": log_in_with_key}
+def api_keys(login: Login, user: str, password: str, file: Path, given: Mapping[str, Any], *, check: bool) -> keys.Keys:
+    """Return the API keys of a credential file, which its user manages."""
+    client = elasticsearch.Client({host: login.url(host) for host in login.hosts}, login.ca, user, password)
+    return keys.Keys(client, file, given, check=check)

@@ -25,6 +25,3 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
         [] if health["status"] == "green" else [f"the cluster is {health['status']}: {missing} shards not active"]
     )
     return Report(problems=problems, role="master", leader=True)
-
-
-STATUS = {"elasticsearch": report}

@@ -47,9 +47,6 @@ def upgrade_error(before: str, after: str) -> str:
     return ""
 
 
-REFUSALS = {"elasticsearch": upgrade_error}
-
-
 def unreadable(indices: Mapping[str, Any], target: str) -> list[str]:
     """Return the indices that a version cannot read: those created before the previous major version.
 

@@ -162,6 +162,3 @@ class Adapter:
 def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter(options["members"], lambda endpoints: create_client(options["access"], endpoints))
-
-
-GUARDS = {"etcd": create_adapter}

@@ -31,6 +31,3 @@ def check_token_key(login: Login, host: str, user: str, password: str) -> None:
         if refusal.code == etcd.UNAUTHENTICATED:
             raise Refused(str(refusal)) from refusal
         raise
-
-
-LOGINS = {"etcd": log_in, "etcd_token": check_token_key}

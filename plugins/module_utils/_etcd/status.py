@@ -24,6 +24,3 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
         position=status.raft_index,
         lag_unit="entries",
     )
-
-
-STATUS = {"etcd": report}

@@ -27,6 +27,3 @@ def refusal(before: str, after: str) -> str:
     if old[2] < min_patch:
         return f"etcd {before} cannot be safely upgraded to {after}: upgrade to {old[0]}.{old[1]}.{min_patch} first"
     return ""
-
-
-REFUSALS = {"etcd-server": refusal}

@@ -81,6 +81,3 @@ class Adapter:
 def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter(guard.create_adapter(options), options["servers"])
-
-
-GUARDS = {"kubernetes": create_adapter}

@@ -20,6 +20,3 @@ def report(guard: Mapping[str, Any], service: str) -> Report:
     status = etcd.report(guard, service)
     unready = member.probe(member.Ready(f"{guard['servers'][guard['name']]}/readyz", ca=CA))
     return replace(status, serving=False, problems=[*status.problems, f"API server: {unready}"]) if unready else status
-
-
-STATUS = {"kubernetes": report}

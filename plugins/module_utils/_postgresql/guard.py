@@ -293,6 +293,3 @@ def client(given: Mapping[str, Any]) -> Client:
 def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter(client(options), options["members"], options["lag"])
-
-
-GUARDS = {"postgresql": create_adapter}

@@ -90,6 +90,3 @@ def repositories(_service: str) -> list[Repository]:
     settings = json.loads(SETTINGS.read_text(encoding="utf-8"))
     with ThreadPoolExecutor() as pool:
         return list(pool.map(lambda store: _read(settings["stanza"], store), settings["stores"]))
-
-
-LISTINGS = {"postgresql": repositories}

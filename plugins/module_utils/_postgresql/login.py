@@ -154,3 +154,12 @@ class _Scram:
 
 def _mac(key: bytes, message: bytes) -> bytes:
     return hmac.new(key, message, hashlib.sha256).digest()
+
+
+def offers_tls(plain: socket.socket) -> bool:
+    """Return whether the server speaks the PostgreSQL protocol and offers TLS. Other servers reject the request."""
+    try:
+        plain.sendall(SSL_REQUEST)
+        return plain.recv(1) == b"S"
+    except OSError:
+        return False

@@ -38,6 +38,3 @@ def log_in_to_patroni(login: Login, host: str, user: str, password: str) -> None
             raise Failed(str(error)) from error
     except (patroni_rest.UnreachableError, FileNotFoundError) as error:
         raise Failed(str(error)) from error
-
-
-LOGINS = {"postgresql": log_in, "patroni": log_in_to_patroni}

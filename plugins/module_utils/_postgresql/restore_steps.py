@@ -13,9 +13,10 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, host_lock, member
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import host_lock, member
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
@@ -239,7 +240,7 @@ def delete_dcs_keys(params: Mapping[str, Any]) -> None:
     """Delete the cluster's keys from etcd: the leader, the synchronous standbys and the history."""
     prefix = params["prefix"]
     keys = {"key": client.encode_field(prefix), "range_end": client.encode_field(range_end(prefix))}
-    guard_options.etcd(params["guard"]).post("kv/deleterange", keys)
+    lock_client(params["guard"]).post("kv/deleterange", keys)
 
 
 def set_passwords(session: Any, passwords: Mapping[str, str], replication: str) -> None:

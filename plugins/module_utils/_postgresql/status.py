@@ -45,6 +45,3 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
         with suppress(UnreachableError, FailedError):  # /cluster needs etcd, but PostgreSQL can serve without it
             return build_report(status, client.request(url, "/cluster", timeout=1), guard["lag"])
     return result
-
-
-STATUS = {"postgresql": report}

@@ -13,9 +13,10 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_options, member, unfinished
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member, unfinished
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import decode_field, encode_field
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
@@ -231,7 +232,7 @@ def _reset_dcs(params: Params, system: str) -> None:
 
     `initialize` is replaced and never absent, so that a member without data cannot bootstrap an empty cluster.
     """
-    etcd, prefix = guard_options.etcd(params["guard"]), params["prefix"]
+    etcd, prefix = lock_client(params["guard"]), params["prefix"]
     everything = {"key": encode_field(prefix), "range_end": encode_field(range_end(prefix)), "keys_only": True}
     requests: list[dict[str, Any]] = [
         {"request_delete_range": {"key": entry["key"]}}

@@ -15,6 +15,3 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.replica
 def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     return Adapter({name: Ready(url, **options["access"]) for name, url in options["members"].items()})
-
-
-GUARDS = {"prometheus": create_adapter}

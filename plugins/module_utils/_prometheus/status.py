@@ -32,6 +32,3 @@ def report(guard: Mapping[str, Any], service: str) -> Report:
         for alert in client.request(base, "/api/v2/alerts?silenced=false&inhibited=false")
     ]
     return Report(alerts=[alert for alert in alerts if alert["severity"] != "none"])  # the watchdog always fires
-
-
-STATUS = {"prometheus": report}

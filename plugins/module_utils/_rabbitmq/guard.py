@@ -119,6 +119,3 @@ def create_adapter(options: Mapping[str, Any]) -> Adapter:
     """Create the adapter from the `guard` option."""
     access = options["access"]
     return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]), options["servers"])
-
-
-GUARDS = {"rabbitmq": create_adapter}

@@ -12,6 +12,3 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 def log_in(login: Login, host: str, user: str, password: str) -> None:
     """Log in to one member."""
     rabbitmq.log_in(rabbitmq.Server(host, login.port, login.name, login.ca), user, password)
-
-
-LOGINS = {"rabbitmq": log_in}

@@ -18,6 +18,3 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     client = Client(guard["members"], access["ca"], access["user"], access["password"])
     alarm = client.health_check(guard["name"], "local-alarms")
     return Report(problems=[alarm] if alarm else [])
-
-
-STATUS = {"rabbitmq": report}

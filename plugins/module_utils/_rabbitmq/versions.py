@@ -44,6 +44,3 @@ def needs_khepri(version: str) -> str:
         f"RabbitMQ {version} needs the Khepri metadata store, and this cluster uses Mnesia. Set rabbitmq_khepri: true "
         "to migrate; that cannot be undone"
     )
-
-
-REFUSALS = {"rabbitmq-server": refusal}

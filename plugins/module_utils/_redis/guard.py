@@ -239,6 +239,3 @@ def create_shards_adapter(params: Mapping[str, Any]) -> shards_guard.Adapter:
 
 def _access(params: Mapping[str, Any]) -> Access:
     return Access(params["access"]["ca"], params["access"]["user"], [params["access"]["password"]], 3)
-
-
-GUARDS = {"redis": create_adapter, "redis_shards": create_shards_adapter}

@@ -17,6 +17,3 @@ def log_in(login: Login, host: str, user: str, password: str) -> None:
             client.log_in()
     except redis.Refused as refusal:
         raise Refused(str(refusal)) from refusal
-
-
-LOGINS = {"redis": log_in}

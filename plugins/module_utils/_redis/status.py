@@ -45,6 +45,3 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
         if sharded:
             facts.update(parse_info(client.call("CLUSTER", "INFO")))
     return build_report(facts, guard["members"], sharded=sharded)
-
-
-STATUS = {"redis": report, "redis_shards": report}

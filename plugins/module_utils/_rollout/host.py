@@ -10,7 +10,8 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard, guard_options
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
@@ -26,10 +27,10 @@ class Guarded:
     lock: Lock
 
 
-def guarded(members: Sequence[Mapping[str, Any]]) -> list[Guarded]:
+def guarded(members: Sequence[Mapping[str, Any]], services: Services) -> list[Guarded]:
     """Return the members that have a guard, in input order: each service after its dependencies."""
     return [
-        Guarded(member["service"], options["name"], guard_options.adapter(options), guard_options.lock(options))
+        Guarded(member["service"], options["name"], services.adapter(options), services.lock(options))
         for member in members
         if (options := member["guard"])
     ]
@@ -74,7 +75,7 @@ def take_down(
         for member in running:
             with _prefix_errors(member):
                 guard.wait_until_stoppable(member.adapter, member.lock, member.name, clock, seconds)
-        for member in reversed(running):  # etcd last: the others use it for their own switchover
+        for member in reversed(running):  # dependencies last: the others use them for their own switchover
             with _prefix_errors(member):
                 state = guard.wait_until_stoppable(member.adapter, member.lock, member.name, clock, seconds)
                 moved[member.service] = guard.switch_over(member.adapter, member.lock, member.name, state, clock)[1]

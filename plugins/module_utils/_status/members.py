@@ -11,7 +11,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, member, statuses
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, member
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
 
 _ENDPOINT: dict[str, Any] = {
@@ -56,12 +57,8 @@ def unit_problem(unit: member.Unit) -> str:
     return "" if unit.is_running and unit.active != "activating" else f"{unit.name} is {unit.active}"
 
 
-def _query(spec: MemberSpec) -> Report:
-    """Query the member with its service-specific check, or else through the descriptor's endpoints."""
-    kind = spec["guard"]["kind"] if spec["guard"] else ""
-    if kind in statuses.KINDS:
-        report: Report = statuses.get(kind)(spec["guard"], spec["service"])
-        return report
+def _probe(spec: MemberSpec) -> Report:
+    """Query the member through the descriptor's endpoints."""
     if spec["probe"] and (reason := member.probe(member.Ready(**spec["probe"]))):
         return down(reason)
     if spec["leader"]:
@@ -70,11 +67,11 @@ def _query(spec: MemberSpec) -> Report:
     return Report()
 
 
-def _check(spec: MemberSpec, units: Sequence[member.Unit]) -> Report:
+def _check(units: Sequence[member.Unit], query: Callable[[], Report]) -> Report:
     problems = [unit_problem(unit) for unit in units]
     if problems and problems[0]:
         return down(problems[0])
-    report = _query(spec)
+    report = query()
     return replace(report, problems=[*report.problems, *filter(None, problems)])
 
 
@@ -107,12 +104,14 @@ def units_of(members: Sequence[MemberSpec]) -> dict[str, list[member.Unit]]:
     }
 
 
-def check(members: Sequence[MemberSpec], seconds: float) -> dict[str, Report]:
+def check(members: Sequence[MemberSpec], seconds: float, services: Services) -> dict[str, Report]:
     """Return a report for each service that has anything to check. Raises Failed when systemd does not respond."""
     units = units_of(members)
 
     def checker(spec: MemberSpec) -> Callable[[], Report]:
-        return lambda: _check(spec, units[spec["service"]])
+        guard, service = spec["guard"], spec["service"]
+        own = services.find(guard["kind"]).statuses.get(guard["kind"]) if guard else None
+        return lambda: _check(units[service], lambda: own(guard, service) if own else _probe(spec))
 
     checked = [one for one in members if units[one["service"]] or one["probe"] or one["leader"] or one["guard"]]
     return _parallel({one["service"]: checker(one) for one in checked}, seconds)

@@ -20,7 +20,7 @@ from packaging.specifiers import SpecifierSet
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import plays as services_plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
-from tests import changed, generate_registries
+from tests import changed
 from tests.unit.conventions import rules
 
 ROOT = Path(__file__).parents[3]
@@ -62,11 +62,6 @@ def name(path: Path) -> str:
 @pytest.mark.parametrize("role", ROLES, ids=name)
 def test_roles_follow_the_service_contract(role: Path) -> None:
     assert rules.contract(role) == []
-
-
-@pytest.mark.parametrize(("path", "text"), list(generate_registries.render_registries()), ids=str)
-def test_generated_service_registries_are_up_to_date(path: Path, text: str) -> None:
-    assert path.read_text() == text, "make specs"
 
 
 def test_services_that_install_mirror_artifacts_declare_binaries() -> None:

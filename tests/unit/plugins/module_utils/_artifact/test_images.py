@@ -84,12 +84,12 @@ def test_image_missing_from_the_mirror_is_refused_unless_pull_is_set() -> None:
         artifact_images.from_payload(specs, "amd64"),
     )
     assert (mirrored.sha256, unmirrored.sha256) == ("s", "")
-    artifact_images.require_available([mirrored], "arm64", pull=False)
-    artifact_images.require_available([unmirrored], "amd64", pull=True)
+    artifact_images.require_available([mirrored], "arm64", pull=False, setting="kubernetes_node_pull: true")
+    artifact_images.require_available([unmirrored], "amd64", pull=True, setting="kubernetes_node_pull: true")
     with pytest.raises(
         Failed, match=r"registry\.example/pause:3 for amd64: the mirror has no archive; allow hosts to pull"
     ):
-        artifact_images.require_available([unmirrored], "amd64", pull=False)
+        artifact_images.require_available([unmirrored], "amd64", pull=False, setting="kubernetes_node_pull: true")
 
 
 class Containerd:

@@ -13,7 +13,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import credentials, logins
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
+from ansible_collections.holdfast.platform.plugins.module_utils._certificate import credentials
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.credentials import (
     Credential,
     check_accepted,
@@ -23,6 +24,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._certificate.cre
     write,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
@@ -60,7 +62,7 @@ def credential(directory: Path, **changes: Any) -> Credential:
 
 def test_entry_is_parsed_and_repr_hides_the_password() -> None:
     login = {"kind": "postgresql", "name": "n", "hosts": ["h"], "port": 1, "ca": "/c", "database": ""}
-    (cred,) = parse([{**ENTRY, "login": login}])
+    (cred,) = parse([{**ENTRY, "login": login}], SERVICES)
     assert (cred.owner, cred.group, cred.effect) == ("app", "app", "reload")
     assert cred.login == Login("postgresql", "n", ("h",), 1, "", "/c")
     assert "hunter22" not in repr(cred)
@@ -73,7 +75,8 @@ def test_entry_is_parsed_and_repr_hides_the_password() -> None:
         ([{**ENTRY, "content": "$passwort"}], r"credentials\[0\].content: 'passwort' has no value"),
         ([{**ENTRY, "content": "a $"}], r"credentials\[0\].content: "),
         ([ENTRY, ENTRY], r"credentials\[1\].path: /etc/app/db.json is listed twice"),
-        ([{**ENTRY, "api_key": KEY}], r"credentials\[0\].api_key: postgresql/app is not an Elasticsearch login"),
+        ([{**ENTRY, "api_key": KEY}], r"credentials\[0\].api_key: postgresql/app is not a login of a service that"),
+        ([{**ENTRY, "login": {**SEARCH, "kind": "shop"}}], r"credentials\[0\].login.kind: 'shop' is unknown"),
         ([{**ENTRY, "api_key": {**KEY, "expiration": "90 days"}, "login": SEARCH}], "'90 days' is not a duration"),
         ([{**ENTRY, "api_key": KEY, "login": SEARCH, "path": None}], r"credentials\[0\].path: is missing"),
         (
@@ -88,7 +91,7 @@ def test_entry_is_parsed_and_repr_hides_the_password() -> None:
 )
 def test_invalid_entry_is_rejected_without_leaking_the_password(entries: list[dict[str, Any]], message: str) -> None:
     with pytest.raises(Failed, match=message) as raised:
-        parse(entries)
+        parse(entries, SERVICES)
     assert "hunter22" not in str(raised.value)
 
 
@@ -225,10 +228,12 @@ def test_failed_api_key_does_not_block_other_credential_files(
     assert held["good"].kept == "i"
 
 
-def test_login_check_uses_the_api_key_instead_of_the_password(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_login_check_uses_the_api_key_instead_of_the_password(tmp_path: Path) -> None:
     attempts = []
-    monkeypatch.setattr(logins, "get", {"elasticsearch_key": lambda *values: attempts.append(values[1:])}.__getitem__)
-    cred = credential(tmp_path, api_key=KEY, login=replace(LOGIN, kind="elasticsearch"))
+    hooks = replace(
+        SERVICES.find("elasticsearch"), logins={"elasticsearch_key": lambda *values: attempts.append(values[1:])}
+    )
+    cred = credential(tmp_path, api_key=KEY, login=replace(LOGIN, kind="elasticsearch"), hooks=hooks)
     assert check_accepted(cred) == f"{cred.path} has no API key: deploy the site"
     cred.path.parent.mkdir()
     cred.path.write_text("KEY=aWRlbnRpdHkwOnYx")
@@ -236,13 +241,13 @@ def test_login_check_uses_the_api_key_instead_of_the_password(monkeypatch: pytes
     assert attempts == [(host, "identity0", "aWRlbnRpdHkwOnYx") for host in LOGIN.hosts]
 
 
-def mock_logins(monkeypatch: pytest.MonkeyPatch, outcomes: dict[str, Exception | None]) -> None:
+def mock_logins(outcomes: dict[str, Exception | None]) -> Hooks:
     def log_in(login: Login, host: str, user: str, password: str) -> None:
         assert (user, password) == ("app_a", "hunter22")
         if (outcome := outcomes[host]) is not None:
             raise outcome
 
-    monkeypatch.setattr(logins, "get", {"postgresql": log_in}.__getitem__)
+    return Hooks(logins={"postgresql": log_in})
 
 
 @pytest.mark.parametrize(
@@ -257,14 +262,13 @@ def mock_logins(monkeypatch: pytest.MonkeyPatch, outcomes: dict[str, Exception |
     ],
 )
 def test_login_is_checked_on_every_server(
-    monkeypatch: pytest.MonkeyPatch,
     tmp_path: Path,
     outcomes: tuple[Exception | None, Exception | None],
     accepted_problems: str,
     refused_problems: str,
 ) -> None:
-    mock_logins(monkeypatch, dict(zip(LOGIN.hosts, outcomes, strict=True)))
-    cred = credential(tmp_path, login=LOGIN)
+    hooks = mock_logins(dict(zip(LOGIN.hosts, outcomes, strict=True)))
+    cred = credential(tmp_path, login=LOGIN, hooks=hooks)
     assert check_accepted(cred) == accepted_problems
     assert check_rejected(cred).startswith(refused_problems)
     assert bool(check_rejected(cred)) == bool(refused_problems)
@@ -314,5 +318,7 @@ def test_etcd_and_patroni_logins_tell_rejection_from_other_errors(
 
     monkeypatch.setattr(client, "Client", Client)
     monkeypatch.setattr(patroni_rest, "Client", Client)
-    cred = credential(tmp_path, login=Login(kind, "", ("u",), 0, "", "/ca", "/certificate", "/key"))
+    cred = credential(
+        tmp_path, login=Login(kind, "", ("u",), 0, "", "/ca", "/certificate", "/key"), hooks=SERVICES.find(kind)
+    )
     assert (check_accepted(cred), check_rejected(cred).split(" with")[0]) == problems

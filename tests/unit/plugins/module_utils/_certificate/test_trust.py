@@ -23,6 +23,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._certificate.tru
     check_served,
     handshake,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.login import offers_tls
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
     Pair,
     make_intermediate,
@@ -77,7 +78,7 @@ def serving(directory: Path, chain: str, roots: str | None, *, postgresql: bool 
     thread = threading.Thread(target=serve, daemon=True)
     thread.start()
     try:
-        yield Port("db/server", "127.0.0.1", listener.getsockname()[1])
+        yield Port("db/server", "127.0.0.1", listener.getsockname()[1], offers_tls)
     finally:
         listener.shutdown(socket.SHUT_RDWR)
         listener.close()

@@ -80,7 +80,7 @@ class Cluster:
 
     def current_holder(self) -> Holder | None:
         if self.broken:
-            raise Failed("no space")
+            raise Failed("cannot access the cluster lock in etcd: no space")
         return self.holder
 
     def waiting_members(self) -> list[str]:

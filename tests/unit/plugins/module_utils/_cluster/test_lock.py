@@ -11,7 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import LEASE_TTL, Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import encode_field
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import NOT_FOUND, Refused, encode_field
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import Store
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 LOCK = encode_field("/guard/lock")
@@ -76,7 +77,7 @@ def etcd() -> Etcd:
 
 
 def lock(etcd: Any, controller: str = "alice", host: str = "a") -> Lock:
-    return Lock(etcd, etcd, "/guard/", controller, host)
+    return Lock(Store(etcd), Store(etcd), "/guard/", controller, host)
 
 
 def test_steps_of_a_run_share_one_lease_until_release(etcd: Etcd) -> None:
@@ -202,3 +203,29 @@ def test_member_can_start_while_etcd_is_unreachable() -> None:
 
     with lock(UnreachableEtcd()).starting():
         assert lock(UnreachableEtcd(), host="b").starting_members() == []
+
+
+def test_unreachable_store_is_named() -> None:
+    class FullEtcd:
+        def post(self, *_: Any) -> dict[str, Any]:
+            raise Failed("no space")
+
+    for access in (lock(FullEtcd()).announce, lock(FullEtcd()).current_holder):
+        with pytest.raises(Failed, match=r"^cannot access the cluster lock in etcd: no space$"):
+            access()
+
+
+def test_lease_that_expired_in_the_queue_is_requested_again() -> None:
+    class Strict(Etcd):
+        def post(self, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
+            if path == "kv/txn" and not self.leases[body["success"][0]["request_put"]["lease"]]:
+                raise Refused("requested lease not found", NOT_FOUND)
+            return super().post(path, body)
+
+    etcd = Strict()
+    with lock(etcd) as own_lock:
+        own_lock.announce()
+        etcd.end("1")
+        assert own_lock.take() is None
+        assert etcd.value is not None
+        assert etcd.value["lease"] == "2"

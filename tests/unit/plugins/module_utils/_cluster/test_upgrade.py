@@ -7,6 +7,7 @@ import contextlib
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import upgrade
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.upgrade import Package, Pending
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -56,7 +57,7 @@ RUNNING = {"patroni.service": 100.0, "haproxy.service": 100.0}
 def test_due_package_upgrades_and_unit_restarts_are_determined(
     packages: list[Package], running: dict[str, float], due: Pending
 ) -> None:
-    assert upgrade.decide(packages, OWNERS, running) == due
+    assert upgrade.decide(packages, OWNERS, running, SERVICES) == due
 
 
 @pytest.mark.parametrize(
@@ -71,7 +72,7 @@ def test_due_package_upgrades_and_unit_restarts_are_determined(
 def test_etcd_upgrade_must_follow_a_safe_version_path(installed: str, candidate: str, refusal: str) -> None:
     packages = [Package("etcd-server", installed, candidate, 50)]
     with pytest.raises(Failed, match=f"^nothing was changed: .*{refusal}") if refusal else contextlib.nullcontext():
-        upgrade.decide(packages, {"etcd-server": "etcd.service"}, {"etcd.service": 100.0})
+        upgrade.decide(packages, {"etcd-server": "etcd.service"}, {"etcd.service": 100.0}, SERVICES)
 
 
 SYSTEMCTL_OUTPUT = """ExecMainStartTimestamp=Sat 2026-11-21 12:26:52.500000 UTC
@@ -104,5 +105,7 @@ def test_unit_start_time_is_parsed_from_systemctl_output(unit: str, seconds: flo
 @pytest.mark.parametrize(("unpacked", "units"), [(1795264012.1, []), (1795264012.9, ["patroni.service"])])
 def test_start_and_unpack_times_are_compared_with_subsecond_precision(unpacked: float, units: list[str]) -> None:
     started = {"patroni.service": upgrade.started(SYSTEMCTL_OUTPUT, "patroni.service")}
-    due = upgrade.decide([upgrade.Package("patroni", "4", "4", unpacked)], {"patroni": "patroni.service"}, started)
+    due = upgrade.decide(
+        [upgrade.Package("patroni", "4", "4", unpacked)], {"patroni": "patroni.service"}, started, SERVICES
+    )
     assert due.units == units

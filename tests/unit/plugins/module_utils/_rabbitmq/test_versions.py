@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import upgrade
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import health, member, versions
@@ -18,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 )
 def test_supported_upgrade_is_planned(installed: str, candidate: str) -> None:
     package = upgrade.Package("rabbitmq-server", installed, candidate)
-    assert upgrade.decide([package], {"rabbitmq-server": "unit"}, {"unit": 1.0}).units == ["unit"]
+    assert upgrade.decide([package], {"rabbitmq-server": "unit"}, {"unit": 1.0}, SERVICES).units == ["unit"]
 
 
 @pytest.mark.parametrize(
@@ -32,7 +33,9 @@ def test_supported_upgrade_is_planned(installed: str, candidate: str) -> None:
 )
 def test_an_unsupported_upgrade_is_refused(installed: str, candidate: str, reason: str) -> None:
     with pytest.raises(Failed, match=reason):
-        upgrade.decide([upgrade.Package("rabbitmq-server", installed, candidate)], {"rabbitmq-server": "unit"}, {})
+        upgrade.decide(
+            [upgrade.Package("rabbitmq-server", installed, candidate)], {"rabbitmq-server": "unit"}, {}, SERVICES
+        )
 
 
 def test_khepri_is_optional_until_a_version_requires_it() -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps of the module `rollout`. Each takes the module's options, returns its result, and raises Failed."""
+"""The steps of the module `rollout`. Each takes the options and the services, returns its result, and raises Failed."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
+from ansible.module_utils.basic import AnsibleModule
+
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard, host_lock, member, unfinished
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._rollout import host, journal, switchover
@@ -23,21 +26,21 @@ REBOOT_DELAY = 2
 RESPONSE_TIMEOUT = 20
 
 
-def _enqueue(params: Params) -> Result:
+def _enqueue(params: Params, _services: Services) -> Result:
     journal.write(params["name"], params["entry"])
     return {}
 
 
-def _check(params: Params) -> Result:
+def _check(params: Params, services: Services) -> Result:
     for entry in params["members"]:
         unfinished.refuse(entry["service"])
     host_lock.check_held([unit for entry in params["members"] for unit in entry["units"]])
-    host.wait_until_safe_to_stop(host.guarded(params["members"]), params["timeout"])
+    host.wait_until_safe_to_stop(host.guarded(params["members"], services), params["timeout"])
     return {}
 
 
-def _reboot(params: Params) -> Result:
-    guarded = host.guarded(params["members"])
+def _reboot(params: Params, services: Services) -> Result:
+    guarded = host.guarded(params["members"], services)
 
     def schedule() -> None:
         journal.update(params["name"], healthy=params["healthy"], boot_id=journal.boot_id())
@@ -46,7 +49,7 @@ def _reboot(params: Params) -> Result:
     return {"changed": True, "leaders": host.take_down(guarded, schedule, params["timeout"])}
 
 
-def _restart(params: Params) -> Result:
+def _restart(params: Params, services: Services) -> Result:
     (entry,) = params["members"]
     units = [unit.name for unit in members.units_of([entry])[entry["service"]]]
     if not units:
@@ -57,7 +60,7 @@ def _restart(params: Params) -> Result:
             member.apply_step(member.Step("restart", unit), params["timeout"])
 
     leaders = {}
-    if guarded := host.guarded([entry]):
+    if guarded := host.guarded([entry], services):
         (guarded_member,) = guarded
         if successor := guard.stop(
             guarded_member.adapter,
@@ -72,8 +75,8 @@ def _restart(params: Params) -> Result:
     return {"changed": True, "leaders": leaders}
 
 
-def _switchover(params: Params) -> Result:
-    (guarded_member,) = host.guarded(params["members"])
+def _switchover(params: Params, services: Services) -> Result:
+    (guarded_member,) = host.guarded(params["members"], services)
     unfinished.refuse(guarded_member.service)
     names = list(params["members"][0]["guard"]["members"])
     try:
@@ -83,12 +86,12 @@ def _switchover(params: Params) -> Result:
     return {"changed": old != new, "leaders": {guarded_member.service: new}}
 
 
-def _recover(params: Params) -> Result:
-    guarded = host.guarded(params["members"])
+def _recover(params: Params, services: Services) -> Result:
+    guarded = host.guarded(params["members"], services)
     healthy = journal.read().get(params["name"], {}).get("healthy", ())
 
     def problems() -> list[str]:
-        reports = members.check(params["members"], RESPONSE_TIMEOUT)
+        reports = members.check(params["members"], RESPONSE_TIMEOUT, services)
         return [
             f"{service}: {'; '.join(report.problems)}"
             for service, report in reports.items()
@@ -105,17 +108,17 @@ def _recover(params: Params) -> Result:
     return {}
 
 
-def _abort(params: Params) -> Result:
-    host.resume(host.guarded(params["members"]))
+def _abort(params: Params, services: Services) -> Result:
+    host.resume(host.guarded(params["members"], services))
     return {}
 
 
-def _finish(params: Params) -> Result:
+def _finish(params: Params, _services: Services) -> Result:
     journal.remove(params["name"])
     return {}
 
 
-STEPS: dict[str, Callable[[Params], Result]] = {
+STEPS: dict[str, Callable[[Params, Services], Result]] = {
     "enqueue": _enqueue,
     "check": _check,
     "reboot": _reboot,
@@ -125,3 +128,20 @@ STEPS: dict[str, Callable[[Params], Result]] = {
     "abort": _abort,
     "finish": _finish,
 }
+ARGUMENTS: dict[str, Any] = {
+    "step": {"type": "str", "choices": list(STEPS), "required": True},
+    "name": {"type": "str", "default": ""},
+    "members": members.OPTION,
+    "entry": {"type": "dict", "default": {}},
+    "healthy": {"type": "list", "elements": "str", "default": []},
+    "target": {"type": "str", "default": ""},
+    "timeout": {"type": "int", "default": 600},
+}
+
+
+def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services) -> None:
+    """Run the operation and end the module."""
+    try:
+        module.exit_json(**{"changed": False, **STEPS[params["step"]](params, services)})
+    except (Failed, OSError) as error:
+        module.fail_json(msg=str(error))

@@ -1,0 +1,28 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What PostgreSQL brings to the shared operations."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard, logins, status
+
+if TYPE_CHECKING:
+    from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
+
+
+def _repositories(service: str) -> list[Repository]:
+    from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import listing
+
+    return listing.repositories(service)
+
+
+HOOKS = Hooks(
+    guards={"postgresql": guard.create_adapter},
+    statuses={"postgresql": status.report},
+    logins={"postgresql": logins.log_in, "patroni": logins.log_in_to_patroni},
+    listings={"postgresql": _repositories},
+)

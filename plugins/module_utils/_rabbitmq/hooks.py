@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What RabbitMQ brings to the shared operations."""
+
+from __future__ import annotations
+
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import guard, logins, status, versions
+
+HOOKS = Hooks(
+    guards={"rabbitmq": guard.create_adapter},
+    statuses={"rabbitmq": status.report},
+    logins={"rabbitmq": logins.log_in},
+    refusals={"rabbitmq-server": versions.refusal},
+)

@@ -1,0 +1,15 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What Redis brings to the shared operations."""
+
+from __future__ import annotations
+
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
+from ansible_collections.holdfast.platform.plugins.module_utils._redis import guard, logins, status
+
+HOOKS = Hooks(
+    guards={"redis": guard.create_adapter, "redis_shards": guard.create_shards_adapter},
+    statuses={"redis": status.report, "redis_shards": status.report},
+    logins={"redis": logins.log_in},
+)
