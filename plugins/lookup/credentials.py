@@ -107,6 +107,7 @@ class LookupModule(LookupBase):
         inventory = Inventory(variables, self._templar)
         login = {
             "kind": owner,
+            **({"hooks": service.hooks} if service.hooks else {}),
             "name": f"{owner}.{inventory.setting('site_domain', 'internal')}",
             "hosts": [host["address"] for host in inventory.hosts(owner, catalogue)],
             "port": catalogue.port(owner, service.login.port, inventory.overrides()),

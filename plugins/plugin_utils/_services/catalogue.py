@@ -236,6 +236,7 @@ class Service:
     probes: str
     probe: Endpoint | None
     login: Endpoint | None
+    hooks: str
     backup: Backup | None
     uses: tuple[Use, ...]
     connects: Mapping[str, tuple[str, ...]]
@@ -567,6 +568,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         probes=document.get("probes", ""),
         probe=Endpoint(**document["probe"]) if "probe" in document else None,
         login=Endpoint(**document["login"]) if "login" in document else None,
+        hooks=document.get("hooks", ""),
         backup=backup(document["backup"]) if "backup" in document else None,
         uses=tuple(
             Use(name, other, spec["secret"], tuple(spec.get("prefixes", ())), tuple(spec.get("forget", ())))

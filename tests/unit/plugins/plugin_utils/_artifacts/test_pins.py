@@ -145,7 +145,7 @@ def test_source_build_does_not_satisfy_a_pin(site: Site, vendor: Vendor) -> None
     (image,) = images.from_payload(payload, "amd64")
     assert (image.sha256, image.digest) == ("", digest)
     with pytest.raises(Failed, match="set kubernetes_node_pull: true"):
-        images.require_available([image], "amd64", pull=False)
+        images.require_available([image], "amd64", pull=False, setting="kubernetes_node_pull: true")
 
 
 @pytest.mark.parametrize(("content", "changed"), [("original", []), ("replaced", ["demo"])])
