@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The public interface for a service that brings its own guard, status, login check or backup listing.
+"""The public interface for a service that brings its own guard, status, login check, backup listing or objects.
 
-The service has one module, which calls `main` with its hooks. docs/own-services.md has an example.
+The service has one module, which calls `main` with its hooks, and may have others that call `reconcile`.
+docs/own-services.md has examples.
 """
 
 from __future__ import annotations
@@ -29,15 +30,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._operations impo
     status,
     upgrade,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.objects import reconcile
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Claim
+from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.run import Kind
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
 
 __all__ = [
     "Adapter",
     "Backup",
+    "Change",
+    "Claim",
     "Client",
     "Failed",
     "FailedError",
     "Hooks",
+    "Kind",
     "Login",
     "Options",
     "Refused",
@@ -47,6 +54,7 @@ __all__ = [
     "TransientReason",
     "UnreachableError",
     "main",
+    "reconcile",
 ]
 
 _OPERATIONS = {

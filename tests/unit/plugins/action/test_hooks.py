@@ -39,6 +39,10 @@ class Ledger:
     leader: str = "a"
     lags: dict[str, int] = field(default_factory=dict)
     ports: dict[str, int] = field(default_factory=dict)
+    users: dict[str, dict] = field(default_factory=lambda: {"admin": {"password": PASSWORD, "owner": "", "roles": []}})
+    #: Each write of a user, and the users whose write gets no response.
+    writes: list[str] = field(default_factory=list)
+    silent: set[str] = field(default_factory=set)
 
     def play(self, tasks: str, *wrapper: str) -> str:
         """Run tasks that must succeed, with a `systemctl` that records its arguments. Return the output."""
@@ -104,18 +108,28 @@ def ledger(tmp_path: Path, certificate: Path) -> Iterator[Ledger]:
     class Member(BaseHTTPRequestHandler):
         def do_GET(self) -> None:  # noqa: N802 - the library's name
             name = next(name for name, port in cluster.ports.items() if port == self.connection.getsockname()[1])
-            password = base64.b64decode(self.headers["Authorization"].split()[1]).decode().partition(":")[2]
-            if password == PASSWORD and self.command == "PUT":
-                cluster.leader = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            state = {"leader": cluster.leader == name, "lag": cluster.lags.get(name, 0)}
-            body = json.dumps(state if password == PASSWORD else f"{password} is wrong").encode()
-            self.send_response(200 if password == PASSWORD else 401)
+            user, _, password = base64.b64decode(self.headers["Authorization"].split()[1]).decode().partition(":")
+            accepted = cluster.users.get(user, {}).get("password") == password
+            sent = json.loads(self.rfile.read(int(self.headers["Content-Length"] or 0)) or "null")
+            state: dict = {"leader": cluster.leader == name, "lag": cluster.lags.get(name, 0)}
+            if accepted and self.path == "/users":
+                state = {key: {"owner": one["owner"], "roles": one["roles"]} for key, one in cluster.users.items()}
+            elif accepted and self.path.startswith("/users/"):
+                key = self.path.removeprefix("/users/")
+                cluster.writes.append(f"{self.command} {key}")
+                cluster.users = {other: one for other, one in (cluster.users | {key: sent}).items() if one}
+                if key in cluster.silent:
+                    return
+            elif accepted and self.command == "PUT":
+                cluster.leader = sent
+            body = json.dumps(state if accepted else f"{password} is wrong").encode()
+            self.send_response(200 if accepted else 401)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(body)))
             self.end_headers()
             self.wfile.write(body)
 
-        do_PUT = do_GET  # noqa: N815 - the library's name
+        do_PUT = do_DELETE = do_GET  # noqa: N815 - the library's name
 
         def log_message(self, *_: object) -> None:
             pass
@@ -195,9 +209,40 @@ def test_shared_actions_use_the_hooks(ledger: Ledger) -> None:
     assert ledger.leader == "b"
 
 
-def test_documented_example_is_the_tested_one() -> None:
-    source = (ROOT / "tests/collections/ansible_collections/acme/ledger/plugins/modules/hooks.py").read_text()
-    assert source[source.index("from __future__") :] in (ROOT / "docs/own-services.md").read_text()
+@pytest.mark.ansible
+def test_own_module_reconciles_users(ledger: Ledger) -> None:
+    ledger.users |= {
+        "former": {"password": "x", "owner": "holdfast", "roles": []},
+        "manual": {"password": "x", "owner": "", "roles": []},
+        "rotated": {"password": "old", "owner": "holdfast", "roles": []},
+    }
+    ledger.silent.add("new")
+    output = ledger.play("""
+- module_defaults:
+    acme.ledger.users:
+      url: "https://127.0.0.1:{{ login.port }}"
+      ca: "{{ login.ca }}"
+      password: "{{ ledger_connection.access.password }}"
+      users: [{name: new, password: "{{ 'first' ~ 'secret' }}", roles: [read]}, {name: rotated, password: second-one}]
+  vars: {steps: [add user new, change user rotated, remove user former]}
+  diff: true
+  block:
+    - {acme.ledger.users: {}, check_mode: true, register: predicted, failed_when: predicted.steps != steps}
+    - {acme.ledger.users: {}, register: applied, failed_when: applied.steps != steps}
+    - {acme.ledger.users: {}, register: again, failed_when: again.changed}
+""")
+    assert ledger.writes == ["PUT new", "PUT rotated", "DELETE former"], "a write without a response is not repeated"
+    assert sorted(ledger.users) == ["admin", "manual", "new", "rotated"]
+    assert '+user new: {"owner": "holdfast", "roles": ["read"]}' in output
+    assert "firstsecret" not in output
+
+
+def test_documented_examples_are_the_tested_ones() -> None:
+    modules = ROOT / "tests/collections/ansible_collections/acme/ledger/plugins/modules"
+    sources = [path.read_text() for path in modules.glob("*.py")]
+    page = (ROOT / "docs/own-services.md").read_text()
+    assert [source[source.index("from __future__") :] in page for source in sources] == [True, True]
+    assert sum(source.count("\n") for source in sources) <= 400, "the budget of a service with users, guard and backups"
 
 
 @pytest.mark.parametrize(
