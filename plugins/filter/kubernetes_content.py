@@ -58,7 +58,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import kube_content
+from ansible_collections.holdfast.platform.plugins.plugin_utils._kubernetes.content import content
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
@@ -67,7 +67,7 @@ def kubernetes_content(
 ) -> dict[str, Any]:
     """Convert the declared variables. Raises AnsibleFilterError that lists the invalid ones."""
     try:
-        return kube_content.content(declared, hosts, pools)
+        return content(declared, hosts, pools)
     except InvalidError as error:
         raise AnsibleFilterError(str(error)) from error
 

@@ -55,13 +55,13 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import pg_hba as services_pg_hba
+from ansible_collections.holdfast.platform.plugins.plugin_utils._postgresql.pg_hba import lines
 
 
 def pg_hba(rules: Any) -> list[str]:
     """Render the lines of pg_hba.conf; see DOCUMENTATION."""
     try:
-        return services_pg_hba.lines(rules)
+        return lines(rules)
     except ValueError as error:
         raise AnsibleFilterError(f"pg_hba: {error}") from error
 
