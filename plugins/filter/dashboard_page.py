@@ -22,7 +22,7 @@ options:
     elements: dict
     required: true
   dashboards:
-    description: The dashboards, as returned by P(holdfast.platform.dashboards#lookup).
+    description: The dashboards, from the view V(dashboards) of P(holdfast.platform.catalog#lookup).
     type: list
     elements: dict
     required: true
@@ -46,7 +46,7 @@ EXAMPLES = r"""
     dest: /srv/www/dashboards.html
     mode: "0644"
   vars:
-    dashboards: "{{ lookup('holdfast.platform.dashboards') }}"
+    dashboards: "{{ lookup('holdfast.platform.catalog', 'dashboards') }}"
     hosts: "{{ lookup('holdfast.platform.hosts', 'site') }}"
 """
 

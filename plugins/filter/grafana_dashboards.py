@@ -15,7 +15,7 @@ description:
 positional: directory
 options:
   _input:
-    description: The dashboards, as returned by P(holdfast.platform.dashboards#lookup).
+    description: The dashboards, from the view V(dashboards) of P(holdfast.platform.catalog#lookup).
     type: list
     elements: dict
     required: true
@@ -30,7 +30,8 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Show the files
   ansible.builtin.debug:
-    msg: "{{ lookup('holdfast.platform.dashboards') | holdfast.platform.grafana_dashboards('/srv/dashboards') }}"
+    msg: >-
+      {{ lookup('holdfast.platform.catalog', 'dashboards') | holdfast.platform.grafana_dashboards('/srv/dashboards') }}
 """
 
 RETURN = r"""

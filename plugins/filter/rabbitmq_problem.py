@@ -54,9 +54,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model
-
-#: User keys that only the `rabbitmq_users` lookup reads.
-LOGIN = ("secret", "certificate", "own")
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import LOGIN_KEYS
 
 
 def rabbitmq_problem(
@@ -76,7 +74,7 @@ def rabbitmq_problem(
     try:
         model.parse_vhosts(vhosts)
         model.parse_users(
-            {**{key: value for key, value in user.items() if key not in LOGIN}, "name": name}
+            {**{key: value for key, value in user.items() if key not in LOGIN_KEYS}, "name": name}
             for name, user in users.items()
             if isinstance(user, Mapping)
         )

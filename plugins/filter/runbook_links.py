@@ -31,7 +31,7 @@ EXAMPLES = r"""
 - name: Show the result
   ansible.builtin.debug:
     msg: >-
-      {{ lookup('holdfast.platform.alert_rules')
+      {{ lookup('holdfast.platform.catalog', 'alert_rules')
       | holdfast.platform.runbook_links('https://wiki.example.org/alerts') }}
 """
 

@@ -46,24 +46,16 @@ _raw:
   sample: ["1.36.3"]
 """
 
-from typing import Any
-
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.artifact', name)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
+    def find(self, terms: list[str]) -> list[str]:
         """Return the versions."""
-        self.set_options(var_options=variables, direct=kwargs)
-        try:
-            lock = artifact_lock.load(self.get_option("lock"), chosen=site_versions.chooser(variables, self._templar))
-            return [artifact.version for artifact in lock.select(map(str, terms))]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        lock = artifact_lock.load(self.get_option("lock"), chosen=site_versions.chooser(self.variables, self._templar))
+        return [artifact.version for artifact in lock.select(map(str, terms))]

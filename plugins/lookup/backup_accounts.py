@@ -41,32 +41,17 @@ _raw:
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.backup_accounts')`."""
 
-    def run(
-        self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, Any]]]:
+    def find(self, terms: list[str]) -> list[list[dict[str, Any]]]:
         """Return a list that holds the list of accounts."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if terms:
             raise AnsibleError("this lookup takes no terms: it returns the accounts of the entire site")
-        check = self._templar.template(variables.get("ansible_check_mode", False))
-        try:
-            catalogue = services_catalogue.load(check=False)
-            groups = Inventory(variables, self._templar).groups_with_hosts()
-            store = open_store(variables, self._templar, self._loader)
-            return [backup.accounts(catalogue, groups, store, check=check)]
-        except (InvalidError, SecretsError) as error:
-            raise AnsibleError(str(error)) from error
+        groups = self.inventory.groups_with_hosts()
+        return [backup.accounts(self.catalogue, groups, self.store, check=self.check)]

@@ -45,41 +45,25 @@ _raw:
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup as services_backup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.backup_repositories', service)`."""
 
-    def run(
-        self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, Any]]]:
+    def find(self, terms: list[str]) -> list[list[dict[str, Any]]]:
         """Return a list that holds the list of repositories."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if len(terms) != 1:
             raise AnsibleError(f"expected one service, got {len(terms)} terms")
         service = str(terms[0])
-        check = self._templar.template(variables.get("ansible_check_mode", False))
-        try:
-            catalogue = services_catalogue.load(check=False)
-            backup = catalogue.service(service).backup
-            if backup is None:
-                raise AnsibleError(f"{service} takes no backups: roles/{service}/meta/service.yml has no key 'backup'")
-            inventory = Inventory(variables, self._templar)
-            hosts = inventory.hosts(services_backup.STORE, catalogue)
-            if not hosts:
-                return [[]]
-            port = catalogue.port(services_backup.STORE, "sftp", inventory.overrides())
-            store = open_store(variables, self._templar, self._loader)
-            keys = services_backup.public_keys(store, services_backup.STORE, "host_key", check=check)
-            return [services_backup.repositories(service, hosts, port, keys, backup.every)]
-        except (InvalidError, SecretsError) as error:
-            raise AnsibleError(str(error)) from error
+        backup = self.catalogue.service(service).backup
+        if backup is None:
+            raise AnsibleError(f"{service} takes no backups: roles/{service}/meta/service.yml has no key 'backup'")
+        hosts = self.hosts(services_backup.STORE)
+        if not hosts:
+            return [[]]
+        port = self.catalogue.port(services_backup.STORE, "sftp", self.inventory.overrides())
+        keys = services_backup.public_keys(self.store, services_backup.STORE, "host_key", check=self.check)
+        return [services_backup.repositories(service, hosts, port, keys, backup.every)]

@@ -42,48 +42,35 @@ _raw:
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.backup_rotation', phase, service)`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return a list that holds the mapping."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if len(terms) not in (1, 2) or terms[0] not in rotation.PHASES:
             raise AnsibleError(f"expected one of the phases {', '.join(rotation.PHASES)}, and optionally a service")
         phase, requester = str(terms[0]), str(terms[1]) if len(terms) == 2 else None
-        try:
-            catalogue = services_catalogue.load(check=False)
-            inventory = Inventory(variables, self._templar)
-            store = open_store(variables, self._templar, self._loader)
-            if requester in (None, backup.STORE):
-                groups = inventory.groups_of_host() if requester is None else inventory.groups_with_hosts()
-                services = [service.name for service in catalogue.backed_up(groups)]
-            else:
-                services = [str(requester)]
-            hosts = inventory.hosts(backup.STORE, catalogue) if services else []
-            secrets = backup.rotating(services, store, phase, controller.name()) if hosts else []
-            result: dict[str, Any] = {"secrets": secrets, "accepted": [], "refused": []}
-            if not secrets or requester == backup.STORE:
-                return [result]
-            port = catalogue.port(backup.STORE, "sftp", inventory.overrides())
-            server = store.read(backup.STORE)["host_key"]
-            for service in services:
-                keys = backup.Keys(service, store.read(service)[backup.KEY], server, secrets)
-                for state, logins in backup.login_checks(keys, phase, hosts, port).items():
-                    result[state] += logins
-        except (InvalidError, SecretsError) as error:
-            raise AnsibleError(str(error)) from error
+        if requester in (None, backup.STORE):
+            groups = self.inventory.groups_of_host() if requester is None else self.inventory.groups_with_hosts()
+            services = [service.name for service in self.catalogue.backed_up(groups)]
+        else:
+            services = [str(requester)]
+        hosts = self.hosts(backup.STORE) if services else []
+        secrets = backup.rotating(services, self.store, phase, controller.name()) if hosts else []
+        result: dict[str, Any] = {"secrets": secrets, "accepted": [], "refused": []}
+        if not secrets or requester == backup.STORE:
+            return [result]
+        port = self.catalogue.port(backup.STORE, "sftp", self.inventory.overrides())
+        server = self.store.read(backup.STORE)["host_key"]
+        for service in services:
+            keys = backup.Keys(service, self.store.read(service)[backup.KEY], server, secrets)
+            for state, logins in backup.login_checks(keys, phase, hosts, port).items():
+                result[state] += logins
         return [result]

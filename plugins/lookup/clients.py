@@ -40,46 +40,28 @@ _raw:
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store, read_secret
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.clients', service)`."""
 
-    def run(
-        self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, Any]]]:
+    def find(self, terms: list[str]) -> list[list[dict[str, Any]]]:
         """Return the list of users as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if len(terms) != 1:
             raise AnsibleError(f"expected one service, got {len(terms)} terms")
-        try:
-            catalogue = services_catalogue.load(check=False)
-            catalogue.service(str(terms[0]))
-            groups = Inventory(variables, self._templar).groups_with_hosts()
-            uses = [use for service in catalogue.site_services(groups) for use in service.uses if use.of == terms[0]]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
-        check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
-        try:
-            store = open_store(variables, self._templar, self._loader)
-            return [
-                [
-                    {"name": account.user, "prefixes": list(use.prefixes), "forget": list(use.forget)}
-                    | ({"password": account.password} if account.login else {})
-                    for use in uses
-                    for account in rotation.accounts(
-                        use.service, read_secret(store, f"{use.service}/{use.secret}", check=check), own=True
-                    )
-                ]
+        self.catalogue.service(str(terms[0]))
+        uses = [use for service in self.site_services() for use in service.uses if use.of == terms[0]]
+        return [
+            [
+                {"name": account.user, "prefixes": list(use.prefixes), "forget": list(use.forget)}
+                | ({"password": account.password} if account.login else {})
+                for use in uses
+                for account in rotation.accounts(
+                    use.service, read_secret(self.store, f"{use.service}/{use.secret}", check=self.check), own=True
+                )
             ]
-        except SecretsError as error:
-            raise AnsibleError(str(error)) from error
+        ]

@@ -51,31 +51,25 @@ _raw:
 import json
 import tempfile
 from pathlib import Path
-from typing import Any
 
 from ansible import constants
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror, site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.consul_lock', version)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
+    def find(self, terms: list[str]) -> list[str]:
         """Return the path."""
-        self.set_options(var_options=variables, direct=kwargs)
         site, directory = (
             Path(self.get_option("lock") or lock.LOCK),
             mirror.resolve_directory(self.get_option("directory")),
         )
-        chosen = site_versions.chooser(variables, self._templar)
-        try:
-            return [str(lock_file_for(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP), chosen))]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        chosen = site_versions.chooser(self.variables, self._templar)
+        return [str(lock_file_for(str(terms[0]), site, directory, Path(constants.DEFAULT_LOCAL_TMP), chosen))]
 
 
 def lock_file_for(version: str, site: Path, directory: Path, scratch: Path, chosen: lock.Chooser | None = None) -> Path:

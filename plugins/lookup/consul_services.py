@@ -55,39 +55,29 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 #: Consul's servers register themselves under this name.
 SERVER_SERVICE = "consul"
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.consul_services', services, host=host)`."""
 
-    def run(
-        self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, Any]]]:
+    def find(self, terms: list[Any]) -> list[list[dict[str, Any]]]:
         """Return a list that holds the list of services."""
-        self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1 or not isinstance(terms[0], Mapping):
             raise AnsibleError("expected one mapping of services")
-        try:
-            catalogue = services_catalogue.load(check=False)
-            inventory = Inventory(variables or {}, self._templar)
-            overrides = inventory.overrides()
-            services = {}
-            for service in inventory.host_services(catalogue):
-                ports = {port: catalogue.port(service.name, port, overrides) for port in service.ports}
-                if service.name != SERVER_SERVICE and (
-                    generated := service_definition(service, self.get_option("host"), ports)
-                ):
-                    services[service.name] = generated
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        overrides = self.inventory.overrides()
+        services = {}
+        for service in self.inventory.host_services(self.catalogue):
+            ports = {port: self.catalogue.port(service.name, port, overrides) for port in service.ports}
+            if service.name != SERVER_SERVICE and (
+                generated := service_definition(service, self.get_option("host"), ports)
+            ):
+                services[service.name] = generated
         token = {"token": self.get_option("token")} if self.get_option("token") else {}
         services |= {name: with_passing_checks(definition) for name, definition in terms[0].items()}
         return [[{"name": name, **token, **definition} for name, definition in sorted(services.items())]]

@@ -53,31 +53,24 @@ _raw:
 from collections.abc import Mapping
 from typing import Any
 
-from ansible.plugins.lookup import LookupBase
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, split_path
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 
 CA = "/etc/holdfast/ca.crt"  # role base
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.credentials', list)`."""
 
-    def run(
-        self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, Any]]]:
+    def find(self, terms: list[Any]) -> list[list[dict[str, Any]]]:
         """Return the completed credentials, wrapped in a one-item list."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         phase, version = self.get_option("phase"), self.get_option("version")
         credentials = []
-        with reader(variables, self._templar, self._loader) as read:
+        with reader(self.variables, self._templar, self._loader) as read:
             for number, entry in enumerate(terms[0] if len(terms) == 1 else terms):
                 path = _path(entry, f"credentials[{number}]")
                 secret = read(path)
@@ -91,26 +84,22 @@ class LookupModule(LookupBase):
                         key: value for key, value in entry.items() if key not in ("own", "api_key")
                     } | account_fields
                     if version == "current" and entry.get("api_key") is not None:
-                        completed["api_key"] = api_key_declaration(variables["inventory_hostname"], entry, secret)
-                    credentials.append(
-                        completed if "login" in completed else self._with_login(completed, path, variables)
-                    )
+                        completed["api_key"] = api_key_declaration(self.variables["inventory_hostname"], entry, secret)
+                    credentials.append(completed if "login" in completed else self._with_login(completed, path))
         return [credentials]
 
-    def _with_login(self, entry: dict[str, Any], path: str, variables: dict[str, Any]) -> dict[str, Any]:
+    def _with_login(self, entry: dict[str, Any], path: str) -> dict[str, Any]:
         """Return the entry with the servers that accept the credential, if the owner's descriptor has a login."""
         owner, _ = split_path(path)
-        catalogue = services_catalogue.load(check=False)
-        service = catalogue.services.get(owner)
+        service = self.catalogue.services.get(owner)
         if service is None or service.login is None:
             return entry
-        inventory = Inventory(variables, self._templar)
         login = {
             "kind": owner,
             **({"hooks": service.hooks} if service.hooks else {}),
-            "name": f"{owner}.{inventory.setting('site_domain', 'internal')}",
-            "hosts": [host["address"] for host in inventory.hosts(owner, catalogue)],
-            "port": catalogue.port(owner, service.login.port, inventory.overrides()),
+            "name": f"{owner}.{self.inventory.setting('site_domain', 'internal')}",
+            "hosts": [host["address"] for host in self.hosts(owner)],
+            "port": self.catalogue.port(owner, service.login.port, self.inventory.overrides()),
             "ca": CA,
             "database": entry.get("database", ""),
         }

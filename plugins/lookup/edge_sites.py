@@ -63,31 +63,21 @@ _raw:
 
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings, resolve_sites
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.edge_sites', nginx_sites)`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return a one-item list with the sites and their upstreams."""
-        self.set_options(var_options=variables, direct=kwargs)
         settings = Settings(
             headers=self.get_option("headers") or {},
             directives=self.get_option("directives"),
             trusted_proxies=self.get_option("trusted_proxies"),
             resolver=Resolver.parse(self.get_option("resolver")),
         )
-        try:
-            return [
-                resolve_sites(terms[0], SiteContext.from_inventory(Inventory(variables or {}, self._templar)), settings)
-            ]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        return [resolve_sites(terms[0], SiteContext.from_inventory(self.inventory), settings)]

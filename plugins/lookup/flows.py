@@ -46,34 +46,23 @@ from dataclasses import asdict
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.flows')`."""
 
-    def run(
-        self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, Any]]]:
+    def find(self, terms: list[str]) -> list[list[dict[str, Any]]]:
         """Return the list of flows as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
         if terms:
             raise AnsibleError(f"expected no terms, got {len(terms)}: this lookup returns the current host's flows")
-        try:
-            catalogue = services_catalogue.load(check=False)
-            inventory = Inventory(variables or {}, self._templar)
-            services = inventory.host_services(catalogue)
-            inbound = flows.inbound(catalogue, inventory, services, inventory.overrides())
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        services = self.inventory.host_services(self.catalogue)
+        inbound = flows.inbound(self.catalogue, self.inventory, services, self.inventory.overrides())
 
         def ports(flow: flows.Inbound) -> int | str:
-            port = catalogue.service(flow.service).ports[flow.port_name]
+            port = self.catalogue.service(flow.service).ports[flow.port_name]
             return f"{flow.port}-{flow.port + port.last - port.number}" if port.last else flow.port
 
         return [[asdict(flow) | {"port": ports(flow), "sources": list(flow.sources)} for flow in inbound]]

@@ -38,27 +38,17 @@ _raw:
   sample: [[{name: db1, address: 172.22.0.11, zone: a, fqdn: db1.north.example.org}]]
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.hosts', group)`."""
 
-    def run(
-        self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any
-    ) -> list[list[dict[str, str]]]:
+    def find(self, terms: list[str]) -> list[list[dict[str, str]]]:
         """Return the list of hosts as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 1:
             raise AnsibleError(f"expected one service, one group or 'site', got {len(terms)} terms")
-        try:
-            return [Inventory(variables or {}, self._templar).hosts(str(terms[0]), catalogue.load(check=False))]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        return [self.hosts(str(terms[0]))]

@@ -47,33 +47,24 @@ from typing import Any
 from ansible import constants as C
 from ansible.errors import AnsibleError
 from ansible.plugins.loader import connection_loader
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import jumps
 
 ARGUMENTS = ("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
 ADDRESS = "ansible_host"
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.jump_hosts')`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
+    def find(self, terms: list[str]) -> list[list[str]]:
         """Return a list whose only item is the list of names."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if terms:
             raise AnsibleError("this lookup takes no terms: it always covers all hosts of the site")
-        try:
-            inventory = Inventory(variables, self._templar)
-            hosts = inventory.hosts("site", catalogue.load(check=False))
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        hosts = self.hosts("site")
         connections = {
-            host["name"]: self._connection_variables(inventory.variables_of(host["name"]), variables) for host in hosts
+            host["name"]: self._connection_variables(self.inventory.variables_of(host["name"])) for host in hosts
         }
         if self.get_option("here"):
             connection_loader.get("ssh", class_only=True)  # registers its options, even if no host uses the plugin
@@ -90,9 +81,9 @@ class LookupModule(LookupBase):
         names = {host["name"]: {host["name"], host["address"], host["fqdn"]} for host in hosts}
         return [[name for name, aliases in names.items() if candidates & (aliases | {connections[name].get(ADDRESS)})]]
 
-    def _connection_variables(self, raw: Mapping[str, Any], variables: dict[str, Any]) -> dict[str, str]:
+    def _connection_variables(self, raw: Mapping[str, Any]) -> dict[str, str]:
         """Return a host's connection variables from the inventory. They may refer to other hosts through `hostvars`."""
-        templar = self._templar.copy_with_new_env(available_variables={**variables, **raw})
+        templar = self._templar.copy_with_new_env(available_variables={**self.variables, **raw})
         return {key: str(templar.template(raw[key])) for key in (*ARGUMENTS, ADDRESS) if raw.get(key)}
 
 

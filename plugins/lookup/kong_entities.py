@@ -56,26 +56,21 @@ _raw:
 
 from typing import Any
 
-from ansible.plugins.lookup import LookupBase
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import deck, kong
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.kong_entities', {kong_services: ..., ...})`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return a one-item list with the configuration."""
-        self.set_options(var_options=variables, direct=kwargs)
         declared = dict(terms[0])
         roots = str(declared.pop("roots"))
-        with reader(variables or {}, self._templar, self._loader) as read_secret:
-            entities = kong.build_entities(
-                declared, SiteContext.from_inventory(Inventory(variables or {}, self._templar)), read_secret, roots
-            )
+        with reader(self.variables, self._templar, self._loader) as read_secret:
+            entities = kong.build_entities(declared, SiteContext.from_inventory(self.inventory), read_secret, roots)
         entities = deck.merge(entities, self.get_option("deck"), self.get_option("deck_env"))
         return [
             {

@@ -41,20 +41,12 @@ _raw:
 
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
-
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.of_hosts', *hosts, variable=name)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[str]) -> list[dict[str, Any]]:
         """Return the values by host as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
-        try:
-            return [Inventory(variables or {}, self._templar).settings(terms, self.get_option("variable"))]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        return [self.inventory.settings(terms, self.get_option("variable"))]

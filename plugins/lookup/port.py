@@ -36,27 +36,19 @@ _raw:
   elements: int
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.port', service, port)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[int]:
+    def find(self, terms: list[str]) -> list[int]:
         """Return the port number."""
-        self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 2:
             raise AnsibleError(f"expected a service and one of its port names, got {len(terms)} terms")
         service, port = map(str, terms)
-        try:
-            overrides = Inventory(variables or {}, self._templar).overrides()
-            return [catalogue.load(check=False).port(service, port, overrides)]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        overrides = self.inventory.overrides()
+        return [self.catalogue.port(service, port, overrides)]

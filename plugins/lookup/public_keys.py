@@ -40,36 +40,23 @@ _raw:
   elements: list
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    SecretsError,
-    split_path,
-    ssh_public_key,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import split_path, ssh_public_key
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.backup import public_keys
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.public_keys', 'base/deploy_key')`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
+    def find(self, terms: list[str]) -> list[list[str]]:
         """Return the list of keys as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if len(terms) != 1:
             raise AnsibleError("public_keys: expected one secret, such as base/deploy_key")
-        check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
-        try:
-            owner, name = split_path(terms[0])
-            store = open_store(variables, self._templar, self._loader)
-            if version := self.get_option("version"):
-                value = getattr(store.read(owner).get(name), version, None)
-                return [[ssh_public_key(value)] if value else []]
-            return [public_keys(store, owner, name, check=check)]
-        except SecretsError as error:
-            raise AnsibleError(str(error)) from error
+        owner, name = split_path(terms[0])
+        if version := self.get_option("version"):
+            value = getattr(self.store.read(owner).get(name), version, None)
+            return [[ssh_public_key(value)] if value else []]
+        return [public_keys(self.store, owner, name, check=self.check)]

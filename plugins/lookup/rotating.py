@@ -37,35 +37,25 @@ _raw:
   elements: list
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.rotating', owner, phase)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
+    def find(self, terms: list[str]) -> list[list[str]]:
         """Return the secret names, wrapped in a one-item list."""
-        self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 2 or terms[1] not in rotation.PHASES:
             raise AnsibleError(f"rotating: specify a service and one of the phases {', '.join(rotation.PHASES)}")
         service, phase = map(str, terms)
-        try:
-            store = open_store(variables or {}, self._templar, self._loader)
-            uses = [use for consumer in catalogue.load(check=False).services.values() for use in consumer.uses]
-            stored = {f"{service}/{name}": secret for name, secret in store.read(service).items()}
-            for use in uses:
-                if use.of == service and use.secret in (secrets := store.read(use.service)):
-                    stored[f"{use.service}/{use.secret}"] = secrets[use.secret]
-            return [[path for path, secret in stored.items() if rotation.is_at_phase(secret, phase, controller.name())]]
-        except (SecretsError, InvalidError) as error:
-            raise AnsibleError(str(error)) from error
+        uses = [use for consumer in self.catalogue.services.values() for use in consumer.uses]
+        stored = {f"{service}/{name}": secret for name, secret in self.store.read(service).items()}
+        for use in uses:
+            if use.of == service and use.secret in (secrets := self.store.read(use.service)):
+                stored[f"{use.service}/{use.secret}"] = secrets[use.secret]
+        return [[path for path, secret in stored.items() if rotation.is_at_phase(secret, phase, controller.name())]]

@@ -54,31 +54,17 @@ _raw:
 
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
-
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    open_store,
-    read_secret,
-    read_value,
-)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret, read_value
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """The lookup `holdfast.platform.secret`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
+    def find(self, terms: list[Any]) -> list[str]:
         """Return the values of the secrets that the terms name."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
-        check = self._templar.template(variables.get("ansible_check_mode", False))
-        try:
-            store = open_store(variables, self._templar, self._loader)
-            if self.get_option("version") == "accepted":
-                return [value for term in terms for value in read_secret(store, term, check=check).accepted()]
-            if self.get_option("version") == "others":
-                return [value for term in terms for value in read_secret(store, term, check=check).versions()[1:]]
-            return [read_value(store, term, version=self.get_option("version"), check=check) for term in terms]
-        except SecretsError as error:
-            raise AnsibleError(str(error)) from error
+        if self.get_option("version") == "accepted":
+            return [value for term in terms for value in read_secret(self.store, term, check=self.check).accepted()]
+        if self.get_option("version") == "others":
+            return [value for term in terms for value in read_secret(self.store, term, check=self.check).versions()[1:]]
+        return [read_value(self.store, term, version=self.get_option("version"), check=self.check) for term in terms]

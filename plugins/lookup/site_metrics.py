@@ -35,34 +35,26 @@ _raw:
   elements: str
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file, site_metrics
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.site_metrics')`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
+    errors = (*SecretsLookup.errors, evidence.EvidenceError)
+
+    def find(self, terms: list[str]) -> list[str]:
         """Return the metrics text as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
         if terms:
             raise AnsibleError("expected no terms: this lookup returns the metrics of the whole site")
-        variables = variables or {}
-        try:
-            store = open_store(variables, self._templar, self._loader)
-            secrets = {f"{owner}/{name}": item for owner in store.owners() for name, item in store.read(owner).items()}
-            records = evidence.valid_records(evidence.read(evidence_file.path(variables, self._templar))[0])
-            groups = Inventory(variables, self._templar).groups_with_hosts()
-            services = catalogue.load(check=False).backed_up(groups)
-        except (SecretsError, InvalidError, evidence.EvidenceError) as error:
-            raise AnsibleError(str(error)) from error
+        secrets = {
+            f"{owner}/{name}": item for owner in self.store.owners() for name, item in self.store.read(owner).items()
+        }
+        records = evidence.valid_records(evidence.read(evidence_file.path(self.variables, self._templar))[0])
+        groups = self.inventory.groups_with_hosts()
+        services = self.catalogue.backed_up(groups)
         return [site_metrics.metrics(secrets, records, [item.name for item in services if "drill" in item.operations])]

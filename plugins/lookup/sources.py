@@ -37,28 +37,19 @@ _raw:
   sample: [[10.77.1.11, 10.77.2.11, 10.77.3.11]]
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.sources', service, port)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[list[str]]:
+    def find(self, terms: list[str]) -> list[list[str]]:
         """Return the list of sources as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
         if len(terms) != 2:
             raise AnsibleError(f"expected a service and one of its port names, got {len(terms)} terms")
         service, port = map(str, terms)
-        try:
-            inventory = Inventory(variables or {}, self._templar)
-            return [list(flows.sources(catalogue.load(check=False), inventory, service, port))]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        return [list(flows.sources(self.catalogue, self.inventory, service, port))]

@@ -35,31 +35,24 @@ _raw:
   elements: str
 """
 
-from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store, read_value
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_value
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.trusted_roots')`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:
+    errors = (*SecretsLookup.errors, pki.PkiError)
+
+    def find(self, terms: list[str]) -> list[str]:
         """Return the root certificates as one string."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if terms:
             raise AnsibleError("this lookup takes no terms: the roots apply to the whole site")
-        check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
-        try:
-            store = open_store(variables, self._templar, self._loader)
-            authority = site_ca.authority_of(store.read(site_ca.OWNER))
-            root_path = f"{site_ca.OWNER}/{site_ca.ROOT[0]}"
-            return [authority.bundle if authority else read_value(store, root_path, check=check)]
-        except (SecretsError, pki.PkiError) as error:
-            raise AnsibleError(str(error)) from error
+        authority = site_ca.authority_of(self.store.read(site_ca.OWNER))
+        root_path = f"{site_ca.OWNER}/{site_ca.ROOT[0]}"
+        return [authority.bundle if authority else read_value(self.store, root_path, check=self.check)]

@@ -44,28 +44,22 @@ _raw:
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store, read_secret
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret
 
 
-class LookupModule(LookupBase):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.user', secret, user)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
+    def find(self, terms: list[str]) -> list[Any]:
         """Return the name or the list of users as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         if len(terms) != 2:
             raise AnsibleError("user: expected a secret and a user")
         path, user = map(str, terms)
-        check = bool(self._templar.template(variables.get("ansible_check_mode", False)))
-        try:
-            secret = read_secret(open_store(variables, self._templar, self._loader), path, check=check)
-        except SecretsError as error:
-            raise AnsibleError(str(error)) from error
+        secret = read_secret(self.store, path, check=self.check)
         if self.get_option("all"):
             return [[_describe_account(account, secret) for account in rotation.accounts(user, secret, own=True)]]
         account = rotation.credential(user, secret, own=True)

@@ -42,33 +42,22 @@ _raw:
 
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import vrrp
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`query('holdfast.platform.vrrp_instances', {address: ..., ...})`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return the instances of the current host."""
-        self.set_options(var_options=variables, direct=kwargs)
-        task_vars, local_settings = variables or {}, terms[0]
-        host = str(task_vars["inventory_hostname"])
-        try:
-            inventory = Inventory(task_vars, self._templar)
-            members = inventory.hosts("keepalived", catalogue.load(check=False))
-            settings: dict[str, Any] = {member["name"]: {} for member in members}
-            for key, default in vrrp.ELECTION.items():
-                values = inventory.settings(settings, f"keepalived_{key}")
-                # A value from outside the inventory is a role default or a play variable, so it applies to all hosts.
-                fallback = default if host in values else local_settings[key]
-                for name, host_settings in settings.items():
-                    host_settings[key] = values.get(name, fallback)
-            return vrrp.instances(host, members, settings | {host: local_settings})
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        host, local_settings = str(self.variables["inventory_hostname"]), terms[0]
+        members = self.hosts("keepalived")
+        settings: dict[str, Any] = {member["name"]: {} for member in members}
+        for key, default in vrrp.ELECTION.items():
+            values = self.inventory.settings(settings, f"keepalived_{key}")
+            # A value from outside the inventory is a role default or a play variable, so it applies to all hosts.
+            fallback = default if host in values else local_settings[key]
+            for name, host_settings in settings.items():
+                host_settings[key] = values.get(name, fallback)
+        return vrrp.instances(host, members, settings | {host: local_settings})

@@ -24,6 +24,7 @@ _BACKUP_OPERATIONS = {"made": "backup", "begun": "initial_backup", "vacant": "as
 OPTIONS: dict[str, dict[str, str]] = {
     "assess": {**_DATA_LOSS, **_BOOTSTRAP, "found": "findings"},
     "consul_restore": _BACKUP,
+    "elasticsearch_clients": {"since": "hosts_since"},
     "elasticsearch_health": _TIMEOUT,
     "elasticsearch_member": {"founders": "initial_masters"},
     "elasticsearch_snapshot": {**_DATA_LOSS, "state": "operation", "copy": "snapshot"},
@@ -39,6 +40,7 @@ OPTIONS: dict[str, dict[str, str]] = {
     "postgresql_bootstrap_check": _DATA_LOSS,
     "postgresql_health": _TIMEOUT,
     "postgresql_restore": {"looks": "inspections"},
+    "postgresql_sessions": {"roles": "users"},
     "rabbitmq_member": _DATA_LOSS,
     "rabbitmq_restore": _BACKUP,
     "rabbitmq_state": _DATA_LOSS,
@@ -79,6 +81,27 @@ RESULTS: dict[str, dict[str, str]] = {
     "redis_restore": _STATISTICS,
     "restic": _STATISTICS,
 }
+
+#: Lookups that became `accounts` or `catalog`, each with the first term that its name stands for.
+ACCOUNT_LOOKUPS = {
+    "consul_tokens": "consul",
+    "elasticsearch_users": "elasticsearch",
+    "postgresql_roles": "postgresql",
+    "rabbitmq_users": "rabbitmq",
+    "redis_users": "redis",
+}
+CATALOG_LOOKUPS = {
+    view: view for view in ("alert_rules", "dashboards", "guarded_packages", "logs", "metrics", "names", "probes")
+}
+
+#: Modules that became `drain_connections`, each with its `service`, and their options that never had an effect.
+DRAIN_MODULES = {
+    "elasticsearch_clients": "elasticsearch",
+    "postgresql_sessions": "postgresql",
+    "rabbitmq_clients": "rabbitmq",
+    "redis_clients": "redis",
+}
+DRAIN_UNUSED = ("cluster", "nodes", "replicas", "sentinels", "topology", "zones")
 
 #: The variable that preceded `site_confirm_data_loss`.
 DATA_LOSS_VARIABLE = "site_give_up"

@@ -19,7 +19,7 @@ from ansible.utils.vars import merge_hash
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import backends, redaction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.redaction import Hidden
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation, users
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import users
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, schema_problems
 
@@ -180,7 +180,7 @@ def _consumer(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret])
     acls |= {item["group"]: dict(item) for item in spec.get("acls", ())}
     consumer |= {"username": name, "acls": list(acls.values()), **_plugins(spec)}
     if "key" in spec:
-        values = rotation.passwords(read(spec["key"]))
+        values = read(spec["key"]).accepted()
         consumer.setdefault("keyauth_credentials", []).extend({"key": Hidden(value)} for value in values)
     for kind, (credentials, user, password) in CREDENTIAL_FIELDS.items():
         if kind in spec:

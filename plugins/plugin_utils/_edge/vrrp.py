@@ -11,7 +11,9 @@ from ipaddress import IPv4Interface
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import invalid_value
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, nearest
 
 #: The instance that `keepalived_address` declares.
@@ -117,3 +119,28 @@ def _check_elections(declared: Mapping[str, Sequence[Mapping[str, Any]]], hosts:
                 raise invalid_value(
                     f"{prefix}router_id", router_id, reason, "use the same ID on all hosts that share the IP"
                 )
+
+
+def rule_groups(inventory: Inventory, catalogue: Catalogue) -> list[dict[str, Any]]:
+    """Return the Prometheus rule groups for the virtual IPs in an inventory."""
+    hosts = [host["name"] for host in inventory.hosts("keepalived", catalogue)]
+    return virtual_ips(*(inventory.settings(hosts, f"keepalived_{name}") for name in ("address", "instances")))
+
+
+def virtual_ips(addresses: Mapping[str, Any], instances: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return a group that records which host may hold which virtual IP.
+
+    addresses, instances: `keepalived_address` and `keepalived_instances` by host. The inventory is the source, so the
+    series exist even when all of these hosts are down.
+    """
+    pairs = list(addresses.items())
+    pairs += [
+        (host, instance.get("address"))
+        for host, host_instances in instances.items()
+        for instance in host_instances.values()
+    ]
+    rules = [
+        {"record": "holdfast_virtual_ip_info", "expr": "vector(1)", "labels": {"address": address, "host": host}}
+        for host, address in sorted({(host, str(address).partition("/")[0]) for host, address in pairs if address})
+    ]
+    return [{"name": "holdfast/virtual_ips", "rules": rules}] if rules else []

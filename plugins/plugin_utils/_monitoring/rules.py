@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prometheus rules: plain rule files, PrometheusRule objects, runbook links and expected virtual IPs."""
+"""Prometheus rules: plain rule files, PrometheusRule objects and runbook links."""
 
 from __future__ import annotations
 
@@ -81,22 +81,3 @@ def relink_runbooks(rule_groups: Iterable[Group], url: str) -> list[Group]:
         return {**original, "annotations": annotations | ({"runbook_url": f"{url}#{section}"} if url else {})}
 
     return [{**group, "rules": [relink(original) for original in group.get("rules") or ()]} for group in rule_groups]
-
-
-def virtual_ips(addresses: Mapping[str, Any], instances: Mapping[str, Any]) -> list[Group]:
-    """Return a group that records which host may hold which virtual IP.
-
-    addresses, instances: `keepalived_address` and `keepalived_instances` by host. The inventory is the source, so the
-    series exist even when all of these hosts are down.
-    """
-    pairs = list(addresses.items())
-    pairs += [
-        (host, instance.get("address"))
-        for host, host_instances in instances.items()
-        for instance in host_instances.values()
-    ]
-    rules = [
-        {"record": "holdfast_virtual_ip_info", "expr": "vector(1)", "labels": {"address": address, "host": host}}
-        for host, address in sorted({(host, str(address).partition("/")[0]) for host, address in pairs if address})
-    ]
-    return [{"name": "holdfast/virtual_ips", "rules": rules}] if rules else []

@@ -260,11 +260,6 @@ def _user_name(user: str, slot: str, own: bool) -> str:
     return user if own and slot == SLOTS[0] else f"{user}_{slot}"
 
 
-def passwords(secret: Secret) -> list[str]:
-    """Return the values that a service with several valid values must accept, the current one first."""
-    return secret.accepted()
-
-
 def select_secrets(
     held: Mapping[str, Secret], names: Iterable[str], now: datetime, served: Container[str], *, only_due: bool = False
 ) -> dict[str, Secret]:

@@ -196,6 +196,26 @@ class Connect:
 
 
 @dataclass(frozen=True)
+class Accounts:
+    """How declared users become accounts on a service.
+
+    variable: the role variable that declares them; its entry in `inputs` lists the valid keys.
+    rotation: `alternate` if a user has one password, `dual` if it can have several.
+    alphabet: the alphabet that the secrets must have, if any.
+    passwords_key: the key of an account's passwords, with `dual`.
+    defaults: keys that every account has. A value is converted to the type of its default.
+    drain: what identifies a connection with an old password: its `user`, its `age`, or its `host` and age.
+    """
+
+    variable: str
+    rotation: str = "alternate"
+    alphabet: str = ""
+    passwords_key: str = "passwords"
+    defaults: Mapping[str, Any] = field(default_factory=dict)
+    drain: str = "user"
+
+
+@dataclass(frozen=True)
 class Service:
     """One descriptor.
 
@@ -252,6 +272,7 @@ class Service:
     hosts: Mapping[str, str]
     last: tuple[str, ...]
     follows: tuple[str, ...]
+    accounts: Accounts
     units: tuple[str, ...] | None = None
     leader: Endpoint | None = None
     connect: Connect | None = None
@@ -587,6 +608,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         hosts=document.get("hosts", {}),
         last=tuple(document.get("last", ())),
         follows=tuple(document.get("follows", ())),
+        accounts=Accounts(**{"variable": f"{name}_users", **document.get("accounts", {})}),
         units=tuple(document["units"]) if "units" in document else None,
         leader=Endpoint(**document["leader"]) if "leader" in document else None,
         connect=Connect(**document["connect"]) if "connect" in document else None,

@@ -36,11 +36,11 @@ ROLES: dict[str, Any] = {
     "reader": {"password": "plain"},
 }
 LOOKUPS = {
-    "accounts": "{{ lookup('holdfast.platform.postgresql_roles', roles) }}",
-    "leaving": "{{ lookup('holdfast.platform.postgresql_roles', roles, drained=true) }}",
+    "accounts": "{{ lookup('holdfast.platform.accounts', 'postgresql', roles) }}",
+    "leaving": "{{ lookup('holdfast.platform.accounts', 'postgresql', roles, drained=true) }}",
     "used": "{{ lookup('holdfast.platform.credentials', given) }}",
     "tried": "{{ lookup('holdfast.platform.credentials', given, phase='verified', version='next') }}",
-    "own": "{{ lookup('holdfast.platform.postgresql_roles', {'pool': {'secret': 'shop/app', 'own': true}}) }}",
+    "own": "{{ lookup('holdfast.platform.accounts', 'postgresql', {'pool': {'secret': 'shop/app', 'own': true}}) }}",
     "user": "{{ lookup('holdfast.platform.user', 'shop/app', 'pool') }}",
     "users": "{{ lookup('holdfast.platform.user', 'shop/app', 'pool', all=true) }}",
     "others": "{{ query('holdfast.platform.secret', 'shop/app', version='others') }}",

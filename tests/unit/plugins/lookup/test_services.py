@@ -17,8 +17,11 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultSecret
 
-from ansible_collections.holdfast.platform.plugins.lookup import postgresql_roles
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import (
+    ACCOUNT_LOOKUPS,
+    CATALOG_LOOKUPS,
+)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
 
 ROOT = Path(__file__).parents[4]
@@ -31,14 +34,14 @@ APP = {"app1": {"address": "10.0.1.101", "zone": "a", "ansible_connection": "loc
 ETCD: dict[str, Any] = {"etcd": {"hosts": HOSTS}}
 ETCD_AND_POSTGRESQL = ETCD | {"postgresql": {"hosts": HOSTS}, "app": {"hosts": APP}}
 TEMPLATES = {
-    "names": "{{ lookup('holdfast.platform.names') }}",
-    "one": "{{ query('holdfast.platform.names') | length }}",
+    "names": "{{ lookup('holdfast.platform.catalog', 'names') }}",
+    "one": "{{ query('holdfast.platform.catalog', 'names') | length }}",
     "clients": "{{ lookup('holdfast.platform.clients', 'etcd') }}",
     "no clients": "{{ lookup('holdfast.platform.clients', 'postgresql') }}",
-    "guarded": "{{ lookup('holdfast.platform.guarded_packages') }}",
-    "metrics": "{{ lookup('holdfast.platform.metrics') | map(attribute='job') }}",
-    "rules": "{{ lookup('holdfast.platform.alert_rules') | map(attribute='name') | reject('search', '/') }}",
-    "dashboards": "{{ lookup('holdfast.platform.dashboards') | map(attribute='name') }}",
+    "guarded": "{{ lookup('holdfast.platform.catalog', 'guarded_packages') }}",
+    "metrics": "{{ lookup('holdfast.platform.catalog', 'metrics') | map(attribute='job') }}",
+    "rules": "{{ lookup('holdfast.platform.catalog', 'alert_rules') | map(attribute='name') | reject('search', '/') }}",
+    "dashboards": "{{ lookup('holdfast.platform.catalog', 'dashboards') | map(attribute='name') }}",
 }
 SECRETS = {
     "login": "{{ lookup('holdfast.platform.credentials', [entry | combine({'secret': 'postgresql/etcd'})]) }}",
@@ -51,14 +54,14 @@ INVALID_LOOKUPS = {
     "no term": "{{ lookup('holdfast.platform.clients') }}",
     "unknown": "{{ lookup('holdfast.platform.clients', 'etdc') }}",
     "no secret": "{{ lookup('holdfast.platform.credentials', [{'path': '/etc/x'}]) }}",
-    "no mapping": "{{ lookup('holdfast.platform.postgresql_roles', 'x') }}",
-    "twice": "{{ lookup('holdfast.platform.postgresql_roles', {'x': {'secret': 'a/b', 'password': 'y'}}) }}",
+    "no mapping": "{{ lookup('holdfast.platform.accounts', 'postgresql', 'x') }}",
+    "twice": "{{ lookup('holdfast.platform.accounts', 'postgresql', {'x': {'secret': 'a/b', 'password': 'y'}}) }}",
     "no phase": "{{ lookup('holdfast.platform.rotating', 'postgresql', 'add') }}",
-    "a service": "{{ lookup('holdfast.platform.metrics', 'etcd') }}",
-    "a rule": "{{ lookup('holdfast.platform.alert_rules', 'etcd') }}",
-    "a dashboard": "{{ lookup('holdfast.platform.dashboards', 'etcd') }}",
+    "a service": "{{ lookup('holdfast.platform.catalog', 'metrics', 'etcd') }}",
+    "no view": "{{ lookup('holdfast.platform.catalog') }}",
+    "unknown view": "{{ lookup('holdfast.platform.catalog', 'metric') }}",
+    "no service": "{{ lookup('holdfast.platform.accounts', 'etdc', {}) }}",
     "no probe": "{{ lookup('holdfast.platform.guard', 'redis') }}",
-    "a package": "{{ lookup('holdfast.platform.guarded_packages', 'etcd') }}",
 }
 
 
@@ -149,17 +152,17 @@ def test_lookup_results_and_errors_on_an_etcd_and_postgresql_member(tmp_path: Pa
         "turns": ["access", "controller", "kind", "members", "name", "program"],
     }
     assert "credentials[0].secret: must name a secret as <owner>/<name>" in values["no secret"]
-    assert "expected exactly one mapping of roles" in values["no mapping"]
+    assert "expected a service and one mapping of users" in values["no mapping"]
     assert "x: has both a password and the secret a/b; specify only one of them" in values["twice"]
     assert "one of the phases prepared, added" in values["no phase"]
-    assert "expected no terms: this lookup returns the names of the whole site" in values["a term"]
+    assert "got names and etcd" in values["a term"]
     assert "expected one service, got 2 terms" in values["two terms"]
     assert "expected one service, got 0 terms" in values["no term"]
     assert "unknown service; did you mean 'etcd'?" in values["unknown"]
-    assert "expected no terms: this lookup returns the metrics endpoints of the whole site" in values["a service"]
-    assert "expected no terms: this lookup returns the alerting rules of the whole site" in values["a rule"]
-    assert "expected no terms: this lookup returns the dashboards of the whole site" in values["a dashboard"]
-    assert "expected no terms: this lookup returns the services of the current host" in values["a package"]
+    assert "got metrics and etcd" in values["a service"]
+    assert "expected one of the views metrics, names, " in values["no view"]
+    assert "guarded_packages, got metric" in values["unknown view"]
+    assert "unknown service; did you mean 'etcd'?" in values["no service"]
     assert "guard: the descriptor of redis needs `probe`" in values["no probe"]
 
 
@@ -186,10 +189,23 @@ def test_lookups_on_a_non_member_host_in_a_site_without_secrets(tmp_path: Path) 
     assert "postgresql/etcd: is not in " in values["clients"]
 
 
-def test_own_flag_of_a_postgresql_role_accepts_boolean_strings() -> None:
-    secret = Secret(current="right", created="2026-11-21T09:00:00Z", policy=Policy(rotation="alternate"))
-    expanded = {
-        own: postgresql_roles._expand_roles({"x": {"secret": "a/b", "own": own}}, lambda _: secret)
-        for own in (False, "no", True, "yes")
+@pytest.mark.ansible
+def test_released_lookup_names_return_what_their_successors_do(tmp_path: Path) -> None:
+    write_secrets(tmp_path)
+    users = "{'shop': {'secret': 'postgresql/etcd'}}"
+    calls = {old: (f"'holdfast.platform.catalog', '{view}'", "") for old, view in CATALOG_LOOKUPS.items()}
+    calls |= {old: (f"'holdfast.platform.accounts', '{name}'", f", {users}") for old, name in ACCOUNT_LOOKUPS.items()}
+    templates = {
+        old: f"{{{{ [lookup('holdfast.platform.{old}'{terms}), lookup({new}{terms})] }}}}"
+        for old, (new, terms) in calls.items()
     }
-    assert expanded[False] == expanded["no"] != expanded[True] == expanded["yes"]
+    drained = ", ".join(f"lookup('holdfast.platform.{old}', {users}, drained=true)" for old in ACCOUNT_LOOKUPS)
+    values = play(tmp_path, ETCD_AND_POSTGRESQL, "db2", templates | {"drained": f"{{{{ [{drained}] }}}}"})
+    assert values.pop("drained") == [[], {"hosts": [], "since": 0.0}, [], [], {}]
+    assert {name: old for name, (old, _) in values.items()} == {name: new for name, (_, new) in values.items()}
+    assert values["names"][0] == MEMBERS
+    assert values["postgresql_roles"][0] == {"shop": {"password": "right"}}
+    assert values["rabbitmq_users"][0] == [{"name": "shop", "password": "right"}]
+    assert values["elasticsearch_users"][0] == [{"name": "shop", "password": "right", "roles": [], "full_name": ""}]
+    assert values["redis_users"][0][0].keys() == {"name", "passwords", "keys", "channels", "commands", "discovery"}
+    assert values["consul_tokens"][0][0]["secrets"] == ["right"]

@@ -51,3 +51,10 @@ def test_hosts_with_the_same_virtual_ip_are_peers() -> None:
 def test_invalid_vrrp_settings_are_rejected(overrides: dict[str, Any], reason: str) -> None:
     with pytest.raises(InvalidError, match=reason):
         instances(API, overrides)
+
+
+def test_each_virtual_ip_gets_a_rule_with_address_and_host_labels() -> None:
+    assert vrrp.virtual_ips({"a1": ""}, {"a1": {}}) == []
+    [group] = vrrp.virtual_ips({"a1": "10.0.0.10/24"}, {"b1": {"edge": {"address": "10.0.0.20/24"}}})
+    labels = [rule["labels"] for rule in group["rules"]]
+    assert labels == [{"address": "10.0.0.10", "host": "a1"}, {"address": "10.0.0.20", "host": "b1"}]

@@ -49,13 +49,6 @@ def test_only_built_in_runbook_links_follow_the_base_url(url: str) -> None:
         assert rule["annotations"].get("runbook_url") == (f"{url}#{rule['alert'].lower()}" if url else None)
 
 
-def test_each_virtual_ip_gets_a_rule_with_address_and_host_labels() -> None:
-    assert rules.virtual_ips({"a1": ""}, {"a1": {}}) == []
-    [group] = rules.virtual_ips({"a1": "10.0.0.10/24"}, {"b1": {"edge": {"address": "10.0.0.20/24"}}})
-    labels = [rule["labels"] for rule in group["rules"]]
-    assert labels == [{"address": "10.0.0.10", "host": "a1"}, {"address": "10.0.0.20", "host": "b1"}]
-
-
 @pytest.mark.parametrize(
     ("variable", "value", "reason"),
     [

@@ -24,7 +24,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotatio
     finish,
     is_due,
     next_rotation,
-    passwords,
     remaining,
     select_secrets,
 )
@@ -77,7 +76,7 @@ def test_each_phase_has_the_expected_versions_and_accepted_passwords(
 ) -> None:
     for secret in [after_phase(phase)] + ([during_phase(phase)] if phase != "prepared" else []):
         assert values(secret) == versions
-        assert passwords(secret) == accepted
+        assert secret.accepted() == accepted
 
 
 def test_completed_rotation_keeps_only_the_new_value_and_swaps_slots() -> None:

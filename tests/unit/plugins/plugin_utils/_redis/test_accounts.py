@@ -9,12 +9,14 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.lookup.redis_users import (
+from ansible_collections.holdfast.platform.plugins.plugin_utils._redis.accounts import (
     COMMANDS,
     DENIED_GLOBAL_COMMANDS,
-    _build_user,
+    accounts,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import Users
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 
 
 @pytest.mark.parametrize(
@@ -28,6 +30,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 def test_default_acl_denies_global_commands_unless_user_has_all_keys(
     declaration: dict[str, Any], commands: list[str]
 ) -> None:
-    assert (
-        _build_user("shop", {"secret": "redis/shop", **declaration}, lambda _: Secret("x", ""))["commands"] == commands
-    )
+    declared = {"shop": {"secret": "redis/shop", **declaration}}
+    [account] = accounts(Users(catalogue.load().service("redis"), declared, lambda _: Secret("x", "")))
+    assert account["commands"] == commands

@@ -1,0 +1,29 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The base class of lookups that read the site's secrets."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import ClassVar
+
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError, Store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+
+
+class SecretsLookup(SiteLookup):
+    """A site lookup that also opens the secrets backend on first use."""
+
+    errors: ClassVar[tuple[type[Exception], ...]] = (*SiteLookup.errors, SecretsError)
+
+    @cached_property
+    def store(self) -> Store:
+        """The secrets backend."""
+        return open_store(self.variables, self._templar, self._loader)
+
+    @cached_property
+    def check(self) -> bool:
+        """Whether the run is in check mode, in which a missing secret has a placeholder."""
+        return bool(self._templar.template(self.variables.get("ansible_check_mode", False)))
