@@ -13,6 +13,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import (
     DATA_LOSS_VARIABLE,
+    DRAIN_MODULES,
     RESULTS,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import module_arguments
@@ -28,7 +29,8 @@ class ActionModule(ActionBase):
         name = self._task.resolved_action
         module = name.rpartition(".")[2]
         task = self._task.copy()
-        task.args = module_arguments(module, self._task.args)
+        called = self._task.action.rpartition(".")[2]
+        task.args = module_arguments(called if called in DRAIN_MODULES else module, self._task.args)
         # A task passes the variable of its own release, and the operator may have set the other one.
         other = data_loss.VARIABLE if "give_up" in self._task.args else DATA_LOSS_VARIABLE
         if "confirm_data_loss" in task.args and task_vars and other in task_vars:

@@ -5,13 +5,18 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import create_client, read
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: Endpoints that the exporter queries on its local member.
 METRICS_PATHS = ("/_nodes", "/_cluster", "/_cat")
+#: Seconds to wait for connections opened while the hosts were being updated, which may use either password.
+SWITCH_GRACE = 30
 
 
 def _host(address: str) -> str:
@@ -44,6 +49,15 @@ def opened_before(stats: Mapping[str, Any], hosts: Collection[str], cutoff: floa
     )
 
 
-def old_connections(client: Client, hosts: Collection[str], cutoff: float) -> list[str]:
-    """Return the old connections of all members. Raises Failed."""
-    return opened_before(read(client, "/_nodes/stats/http"), hosts, cutoff)
+def _watch(params: Mapping[str, Any], timeout: int) -> Poll:
+    client, now = create_client(params), time.time()
+
+    def old_connections(cutoff: float) -> list[str]:
+        return opened_before(read(client, "/_nodes/stats/http"), params["hosts"], cutoff)
+
+    if timeout:
+        until(lambda: old_connections(now), min(SWITCH_GRACE, timeout), 1)
+    return lambda: old_connections(params["hosts_since"])
+
+
+DRAIN = Drain(("members", "ca", "user", "password", "hosts", "hosts_since"), _watch)

@@ -13,11 +13,12 @@ from __future__ import annotations
 import csv
 import io
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass
+from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, until
 
 SOCKETS = "/var/run/postgresql"
 SYSTEM_USER = "postgres"
@@ -68,38 +69,19 @@ def read(pooler_port: int, *, local: bool = False) -> list[Session]:
     return parse_activity(server.out, local=local) + parse_clients(pooler.out)
 
 
-def wait(
-    users: Sequence[str],
-    read_sessions: Callable[[], list[Session]],
-    timeout: float,
-    *,
-    quiet: float = 0,
-    pause: float = 1,
-) -> list[Session]:
-    """Poll until the users have had no session for `quiet` seconds or `timeout` expires; return the sessions left.
-
-    The quiet period covers clients that have read the old credential but have not connected yet.
-    """
-    remaining: list[Session] = []
-    since: float | None = None
-
-    def pending_reason() -> str:
-        nonlocal remaining, since
-        remaining = sorted(session for session in read_sessions() if session.user in users)
-        now = REAL.now()
-        since = None if remaining else now if since is None else since
-        return "" if since is not None and now >= since + quiet else "a client may still connect"
-
-    until(pending_reason, timeout, pause)
-    return remaining
-
-
-def describe(sessions: Sequence[Session]) -> str:
-    """Describe the sessions: their number per user and source address."""
-    counted = Counter(sessions)
-    return ", ".join(
+def describe(sessions: Iterable[Session], users: Container[str]) -> list[str]:
+    """Describe the sessions of these users: their number per user and source address."""
+    counted = Counter(session for session in sessions if session.user in users)
+    return [
         f"{session.user} with {number} connection(s) from {session.address}"
         + (f" ({session.application})" if session.application else "")
         + f" to the {session.through}"
         for session, number in sorted(counted.items())
-    )
+    ]
+
+
+def _watch(params: Mapping[str, Any], _timeout: int) -> Poll:
+    return lambda: describe(read(params["pooler_port"], local=params["local"]), params["users"])
+
+
+DRAIN = Drain(("users",), _watch, "still logged in on this member", quiet=5, fails_in_check_mode=True)

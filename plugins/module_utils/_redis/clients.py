@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime, timezone
+from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, access_from_params
 
 #: Tolerance in seconds for clock skew, and for connection ages, which Redis reports as integers.
 TOLERANCE = 1
@@ -44,3 +46,11 @@ def list_old_connections(members: Mapping[str, str], access: Access, since: Mapp
             (now, _), text = client.pipeline([("TIME",), ("CLIENT", "LIST")])
         connections += [f"{connection} on {name}" for connection in old_connections(text, int(now), since)]
     return connections
+
+
+def _watch(params: Mapping[str, Any], _timeout: int) -> Poll:
+    since = {user: parse_timestamp(cutoff) for user, cutoff in params["since"].items()}
+    return lambda: list_old_connections(params["members"], access_from_params(params), since)
+
+
+DRAIN = Drain(("members", "ca", "user", "passwords", "since"), _watch)

@@ -9,7 +9,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.alerts import successors
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import OPTIONS, VALUES
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import (
+    DRAIN_MODULES,
+    DRAIN_UNUSED,
+    OPTIONS,
+    VALUES,
+)
 
 
 def rename_keys(data: Any, renames: Mapping[str, str]) -> Any:
@@ -36,6 +41,9 @@ def module_arguments(module: str, arguments: Mapping[str, Any]) -> dict[str, Any
     for option, values in VALUES.get(module, {}).items():
         if isinstance(current.get(option), str):
             current[option] = values.get(current[option], current[option])
+    if module in DRAIN_MODULES:
+        current = {option: value for option, value in current.items() if option not in DRAIN_UNUSED}
+        current["service"] = DRAIN_MODULES[module]
     labels = current.get("labels")
     if module == "silence" and isinstance(labels, Mapping) and "alertname" in labels:
         names = labels["alertname"] if isinstance(labels["alertname"], list) else [labels["alertname"]]

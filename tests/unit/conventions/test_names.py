@@ -38,10 +38,15 @@ def current(name: str) -> str:
     kind, _, rest = name.partition(" ")
     path, equals, value = rest.partition("=")
     owner, *keys = path.split(".")
-    owner = redirected(kind, owner)
+    called, owner = owner, redirected(kind, owner)
     data: Any = reduce(lambda inner, key: {key: inner}, reversed(keys), value)
     if kind == "alert":
         owner = deprecated.ALERTS.get(owner, owner)
+    elif kind == "module" and keys and called in deprecated.DRAIN_MODULES:
+        data = module_arguments(called, data)
+        del data["service"]
+        data = data or ""  # an option that is accepted and ignored
+        equals = equals if data else ""
     elif kind == "module" and keys:
         data = module_arguments(owner, data)
     elif kind in ("key", "result"):
@@ -62,7 +67,8 @@ def test_released_names_still_work() -> None:
 
 def test_modules_with_deprecated_names_are_routed_through_the_translation() -> None:
     routed = {module for module, route in ROUTING["modules"].items() if "action_plugin" in route}
-    assert routed == {*deprecated.OPTIONS, *deprecated.VALUES, *deprecated.RESULTS, "silence"}
+    modules = {*deprecated.OPTIONS, *deprecated.VALUES, *deprecated.RESULTS, *deprecated.DRAIN_MODULES, "silence"}
+    assert routed == {redirected("module", module) for module in modules}
 
 
 def module_calls(data: Any) -> Iterator[tuple[str, dict[str, Any]]]:

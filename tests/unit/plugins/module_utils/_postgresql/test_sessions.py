@@ -8,7 +8,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sess
     describe,
     parse_activity,
     parse_clients,
-    wait,
 )
 
 # As psql 17 and PgBouncer 1.24 print them.
@@ -31,24 +30,10 @@ def test_sessions_are_parsed_from_pg_stat_activity_and_show_clients() -> None:
     assert parse_activity(pooler, local=True) == [Session("pgbouncer_b", "here", "", "server")]
 
 
-def test_wait_polls_until_the_users_disconnect_or_the_timeout_expires() -> None:
-    sessions = parse_activity(ACTIVITY) + parse_clients(CLIENTS)
-    polls = [sessions, sessions[:1], []]
-    assert wait(["app_a"], lambda: polls.pop(0), timeout=60, pause=0) == []
-    assert polls == []
-    assert len(wait(["app_a"], lambda: sessions, timeout=0)) == 3
-    assert wait(["app_b"], lambda: sessions, timeout=60) == []
-
-
-def test_reconnect_during_the_quiet_period_extends_the_wait() -> None:
-    sessions = parse_activity(ACTIVITY)
-    polls = [[], sessions, [], [], [], [], [], []]
-    assert wait(["app_a"], lambda: polls.pop(0), timeout=60, quiet=0.05, pause=0.03) == []
-    assert len(polls) == 3
-
-
-def test_session_summary_counts_connections_by_user_and_source() -> None:
-    assert describe(parse_clients(CLIENTS)[:2] + parse_activity(ACTIVITY)[1:]) == (
-        "app_a with 2 connection(s) from 10.77.3.101 (orders) to the pooler, "
-        "replicator with 1 connection(s) from 10.77.2.11 (data-b1) to the server"
-    )
+def test_session_summary_counts_the_connections_of_the_users_by_source() -> None:
+    sessions = parse_clients(CLIENTS)[:2] + parse_activity(ACTIVITY)[1:]
+    assert describe(sessions, ["app_a", "replicator"]) == [
+        "app_a with 2 connection(s) from 10.77.3.101 (orders) to the pooler",
+        "replicator with 1 connection(s) from 10.77.2.11 (data-b1) to the server",
+    ]
+    assert describe(sessions, ["app_b"]) == []
