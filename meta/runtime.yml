@@ -15,13 +15,30 @@ plugin_routing:
     founder: {redirect: holdfast.platform.bootstrap_host}
   lookup:
     figures: {redirect: holdfast.platform.site_metrics}
+    consul_tokens: {redirect: holdfast.platform.accounts}
+    elasticsearch_users: {redirect: holdfast.platform.accounts}
+    postgresql_roles: {redirect: holdfast.platform.accounts}
+    rabbitmq_users: {redirect: holdfast.platform.accounts}
+    redis_users: {redirect: holdfast.platform.accounts}
+    alert_rules: {redirect: holdfast.platform.catalog}
+    dashboards: {redirect: holdfast.platform.catalog}
+    guarded_packages: {redirect: holdfast.platform.catalog}
+    logs: {redirect: holdfast.platform.catalog}
+    metrics: {redirect: holdfast.platform.catalog}
+    names: {redirect: holdfast.platform.catalog}
+    probes: {redirect: holdfast.platform.catalog}
   modules:
     elasticsearch_copies: {redirect: holdfast.platform.elasticsearch_snapshot}
     postgresql_founding: {redirect: holdfast.platform.postgresql_bootstrap_check}
+    elasticsearch_clients: {redirect: holdfast.platform.drain_connections}
+    postgresql_sessions: {redirect: holdfast.platform.drain_connections}
+    rabbitmq_clients: {redirect: holdfast.platform.drain_connections}
+    redis_clients: {redirect: holdfast.platform.drain_connections}
     artifact: {action_plugin: holdfast.platform.deprecated_arguments}
     assess: {action_plugin: holdfast.platform.deprecated_arguments}
     consul_member: {action_plugin: holdfast.platform.deprecated_arguments}
     consul_restore: {action_plugin: holdfast.platform.deprecated_arguments}
+    drain_connections: {action_plugin: holdfast.platform.deprecated_arguments}
     elasticsearch_health: {action_plugin: holdfast.platform.deprecated_arguments}
     elasticsearch_member: {action_plugin: holdfast.platform.deprecated_arguments}
     elasticsearch_snapshot: {action_plugin: holdfast.platform.deprecated_arguments}

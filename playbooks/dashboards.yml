@@ -17,7 +17,7 @@
   strategy: linear
   gather_facts: false
   vars:
-    dashboards_found: "{{ lookup('holdfast.platform.dashboards') }}"
+    dashboards_found: "{{ lookup('holdfast.platform.catalog', 'dashboards') }}"
   tasks:
     # A member that is down or partitioned does not matter, because each member has all metrics.
     - name: Query the metrics

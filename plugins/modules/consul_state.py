@@ -47,7 +47,7 @@ options:
     type: dict
     default: {}
   acl_tokens:
-    description: ACL tokens, as returned by P(holdfast.platform.consul_tokens#lookup).
+    description: ACL tokens, as returned by P(holdfast.platform.accounts#lookup).
     type: list
     elements: dict
     default: []

@@ -75,7 +75,7 @@ options:
     type: dict
     default: {}
   users:
-    description: Users, as returned by the lookup P(holdfast.platform.elasticsearch_users#lookup).
+    description: Users, as returned by the lookup P(holdfast.platform.accounts#lookup).
     type: list
     elements: dict
     default: []
@@ -113,7 +113,7 @@ EXAMPLES = r"""
       orders: {index_patterns: ["orders-*"], template: {settings: {number_of_replicas: 1}}}
     roles:
       shop: {indices: [{names: ["orders-*"], privileges: [read, write, create_index]}]}
-    users: "{{ lookup('holdfast.platform.elasticsearch_users', elasticsearch_users) }}"
+    users: "{{ lookup('holdfast.platform.accounts', 'elasticsearch', elasticsearch_users) }}"
 """
 
 RETURN = r"""

@@ -40,7 +40,7 @@ options:
     type: json
     default: '{}'
   users:
-    description: Users, as returned by the P(holdfast.platform.rabbitmq_users#lookup) lookup.
+    description: Users, as returned by the P(holdfast.platform.accounts#lookup) lookup.
     type: list
     elements: dict
     default: []
@@ -92,7 +92,7 @@ EXAMPLES = r"""
   holdfast.platform.rabbitmq_state:
     name: "{{ inventory_hostname }}"
     vhosts: "{{ {'shop': {'queues': {'orders': {'type': 'quorum'}}}} | to_json }}"
-    users: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users) }}"
+    users: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', rabbitmq_users) }}"
 """
 
 RETURN = r"""

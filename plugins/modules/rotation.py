@@ -83,7 +83,7 @@ options:
 seealso:
   - plugin: holdfast.platform.credentials
     plugin_type: lookup
-  - plugin: holdfast.platform.postgresql_roles
+  - plugin: holdfast.platform.accounts
     plugin_type: lookup
 extends_documentation_fragment:
   - holdfast.platform.internal

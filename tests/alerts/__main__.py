@@ -88,7 +88,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     except LabError as error:
         print(f"error: {error}", file=sys.stderr)
         return 2
-    groups = lab.evaluate("lookup('holdfast.platform.alert_rules')")
+    groups = lab.evaluate("lookup('holdfast.platform.catalog', 'alert_rules')")
     if arguments.most:
         log_progress(f"this test limits the `for` duration of all rules to {arguments.most}; real sites wait longer")
         groups = rules.shortened(groups, arguments.most)

@@ -15,7 +15,8 @@ from tests.alerts.faults import OUTAGES
 
 def test_outages_are_reported_and_resolved(watch: Monitoring) -> None:
     critical_rules = {
-        rule["alert"]: rule for rule in rules.critical(watch.lab.evaluate("lookup('holdfast.platform.alert_rules')"))
+        rule["alert"]: rule
+        for rule in rules.critical(watch.lab.evaluate("lookup('holdfast.platform.catalog', 'alert_rules')"))
     }
     watch.lab.run("data-b1", "systemd-run --unit=broken /bin/false")
     try:

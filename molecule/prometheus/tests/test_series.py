@@ -53,8 +53,8 @@ def test_metric_names_are_extracted_from_an_expression(expression: str, series: 
 
 
 def test_every_series_of_rules_and_panels_exists(watch: Monitoring) -> None:
-    groups = watch.lab.evaluate("lookup('holdfast.platform.alert_rules')")
-    dashboards = watch.lab.evaluate("lookup('holdfast.platform.dashboards')")
+    groups = watch.lab.evaluate("lookup('holdfast.platform.catalog', 'alert_rules')")
+    dashboards = watch.lab.evaluate("lookup('holdfast.platform.catalog', 'dashboards')")
     expressions = [rule["expr"] for group in groups for rule in group["rules"]]
     expressions += [panel["query"] for item in dashboards for panel in item["panels"]]
     expected = {name for item in expressions for name in metric_names(item) if not OPTIONAL.match(name)} - INTERMITTENT

@@ -34,7 +34,7 @@ __collector_files:
 __collector_login: "{{ lookup('holdfast.platform.credentials', [{'secret': 'logs/writer', 'user': 'holdfast-logs', 'login': {}}]) | first }}"
 
 # The log sources of this host's services.
-__collector_sources: "{{ lookup('holdfast.platform.logs') }}"
+__collector_sources: "{{ lookup('holdfast.platform.catalog', 'logs') }}"
 __collector_log_files: "{{ __collector_sources.files | combine(__collector_sources.audit, collector_files) }}"
 __collector_patterns: "{{ __collector_log_files | list + __collector_sources.containers }}"
 # The directory above the first wildcard of each pattern. The unit mounts /var/log anyway.

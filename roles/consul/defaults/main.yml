@@ -56,7 +56,8 @@ consul_policies: {}
 # ACL roles by name, each with `policies`, `services` and a `description`.
 consul_roles: {}
 
-# ACL tokens for applications, by name, in the format of P(holdfast.platform.consul_tokens#lookup).
+# ACL tokens for applications, by name. Each has a `secret` with the alphabet `uuid`, and is granted `policies`, `roles` and `services` (service identities,
+# for registration and discovery). Each list can also be a string. During a rotation, there is one token with the old secret and one with the new.
 consul_tokens: {}
 
 # Configuration entries, as `consul config read` prints them.

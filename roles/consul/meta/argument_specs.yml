@@ -68,7 +68,9 @@ argument_specs:
         type: dict
         default: {}
       consul_tokens:
-        description: ACL tokens for applications, by name, in the format of P(holdfast.platform.consul_tokens#lookup).
+        description: ACL tokens for applications, by name. Each has a `secret` with the alphabet `uuid`, and is granted `policies`,
+          `roles` and `services` (service identities, for registration and discovery). Each list can also be a string. During
+          a rotation, there is one token with the old secret and one with the new.
         type: dict
         no_log: false
         default: {}

@@ -30,6 +30,7 @@ certificates:
   consul: {owner: consul, group: consul, usage: [server, client], names: [consul], ports: [https]}
 login: {port: https}
 metrics: {port: https, path: /v1/agent/metrics, login: {secret: metrics}}
+accounts: {variable: consul_tokens, rotation: dual, alphabet: uuid, passwords_key: secrets, defaults: {policies: [], roles: [], services: []}}
 inputs:
   consul_services: {port: int, tags: list, checks: list}
   consul_policies: {rules: str, description: str}

@@ -94,7 +94,7 @@ __consul_state: >-
        'author': lookup('holdfast.platform.controller'),
        'policies': consul_policies | combine(__consul_own_policies),
        'roles': consul_roles,
-       'acl_tokens': lookup('holdfast.platform.consul_tokens', consul_tokens | combine(__consul_own_tokens)),
+       'acl_tokens': lookup('holdfast.platform.accounts', 'consul', consul_tokens | combine(__consul_own_tokens)),
        'config_entries': consul_config_entries,
        'intentions': consul_intentions,
        'queries': consul_queries,

@@ -99,7 +99,8 @@ elasticsearch_roles: {}
 # Role mappings, by name.
 elasticsearch_role_mappings: {}
 
-# Application users by name, in the format of P(holdfast.platform.elasticsearch_users#lookup).
+# Application users by name. Each has a `secret`, `roles` as a list or a space-separated string, and an optional `full_name`.
+# An alternating secret yields the users `<name>_a` and `<name>_b`. One of them is enabled, or both during a rotation.
 elasticsearch_users: {}
 
 # Secrets

@@ -132,7 +132,9 @@ argument_specs:
         type: dict
         default: {}
       elasticsearch_users:
-        description: Application users by name, in the format of P(holdfast.platform.elasticsearch_users#lookup).
+        description: Application users by name. Each has a `secret`, `roles` as a list or a space-separated string, and an optional
+          `full_name`. An alternating secret yields the users `<name>_a` and `<name>_b`. One of them is enabled, or both during
+          a rotation.
         type: dict
         no_log: false
         default: {}

@@ -21,6 +21,7 @@ certificates:
   elasticsearch: {owner: elasticsearch, group: elasticsearch, usage: [server, client], names: [elasticsearch], ports: [http, metrics]}
 login: {port: http}
 metrics: {port: metrics}
+accounts: {defaults: {roles: [], full_name: ""}, drain: host}
 inputs:
   elasticsearch_users: {secret: str, roles: words, full_name: str}
 verbatim: [elasticsearch_pipelines, elasticsearch_roles, elasticsearch_role_mappings]     # Mustache templates

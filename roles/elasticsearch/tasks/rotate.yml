@@ -53,16 +53,17 @@
     __elasticsearch_new: "{{ lookup('holdfast.platform.credentials', __elasticsearch_own_credentials, phase='verified', version='next') }}"
 
 - name: Wait for old client connections to close
-  holdfast.platform.elasticsearch_clients:
+  holdfast.platform.drain_connections:
+    service: elasticsearch
     hosts: "{{ __elasticsearch_draining.hosts }}"
-    since: "{{ __elasticsearch_draining.since }}"
+    hosts_since: "{{ __elasticsearch_draining.since }}"
     timeout: "{{ elasticsearch_rotation_drain | holdfast.platform.typed('elasticsearch_rotation_drain') }}"
   module_defaults:
-    holdfast.platform.elasticsearch_clients: "{{ __elasticsearch_access }}"
+    holdfast.platform.drain_connections: "{{ __elasticsearch_access }}"
   when: __elasticsearch_draining.hosts | length > 0
   run_once: true
   vars:
-    __elasticsearch_draining: "{{ lookup('holdfast.platform.elasticsearch_users', elasticsearch_users, drained=true) }}"
+    __elasticsearch_draining: "{{ lookup('holdfast.platform.accounts', 'elasticsearch', elasticsearch_users, drained=true) }}"
 
 - name: Check that the old internal passwords are rejected
   holdfast.platform.credentials:

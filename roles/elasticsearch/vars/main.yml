@@ -176,7 +176,7 @@ __elasticsearch_objects:
   roles: "{{ elasticsearch_roles | holdfast.platform.elasticsearch_objects('roles') }}"
   role_mappings: "{{ elasticsearch_role_mappings | holdfast.platform.elasticsearch_objects('role_mappings') }}"
 __elasticsearch_state: >-
-  {{ __elasticsearch_access | combine(__elasticsearch_objects, {'users': lookup('holdfast.platform.elasticsearch_users', elasticsearch_users)}) }}
+  {{ __elasticsearch_access | combine(__elasticsearch_objects, {'users': lookup('holdfast.platform.accounts', 'elasticsearch', elasticsearch_users)}) }}
 
 __elasticsearch_snapshot_args: >-
   {{ __elasticsearch_access

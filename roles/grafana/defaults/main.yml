@@ -21,8 +21,8 @@ grafana_prometheus: "{{ lookup('holdfast.platform.hosts', 'prometheus') }}"
 # Whether to add data sources for the site's logs and traces. Every Grafana user can then read them, audit logs included.
 grafana_logs: false
 
-# Dashboards, as returned by P(holdfast.platform.dashboards#lookup).
-grafana_dashboards: "{{ lookup('holdfast.platform.dashboards') }}"
+# Dashboards, from the view V(dashboards) of P(holdfast.platform.catalog#lookup).
+grafana_dashboards: "{{ lookup('holdfast.platform.catalog', 'dashboards') }}"
 
 # Dashboards exported from Grafana as JSON, as paths or glob patterns relative to the inventory.
 grafana_dashboard_files: []

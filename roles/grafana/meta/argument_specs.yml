@@ -33,8 +33,8 @@ argument_specs:
         type: bool
         default: false
       grafana_dashboards:
-        description: Dashboards, as returned by P(holdfast.platform.dashboards#lookup). Defaults to the dashboards of all
-          services of the site.
+        description: Dashboards, from the view V(dashboards) of P(holdfast.platform.catalog#lookup). Defaults to the dashboards
+          of all services of the site.
         type: list
         elements: dict
       grafana_dashboard_files:

@@ -19,7 +19,7 @@ __logs_state:
     holdfast-logs-reader: {cluster: [monitor], indices: [{names: *all, privileges: [read, view_index_metadata]}]}
     holdfast-logs-jaeger: {cluster: [monitor], indices: [{names: [holdfast-traces-*], privileges: [read, view_index_metadata, auto_configure, create]}]}
   users: >-
-    {{ lookup('holdfast.platform.elasticsearch_users',
+    {{ lookup('holdfast.platform.accounts', 'elasticsearch',
               {'holdfast-logs': {'secret': 'logs/writer', 'roles': 'holdfast-logs-writer'},
                'holdfast-logs-keeper': {'secret': 'logs/keeper', 'roles': 'holdfast-logs-keeper'},
                'holdfast-logs-jaeger': {'secret': 'logs/jaeger', 'roles': 'holdfast-logs-jaeger'},

@@ -111,6 +111,8 @@ postgresql_pool_ignored_parameters:
 postgresql_databases: {}
 
 # Roles by name, in the format of the postgresql_state module. A role with `secret` gets its password from the site's secrets.
+# An alternating secret yields the users `<name>_a` and `<name>_b`. The role itself then cannot log in, and holds the memberships and grants.
+# The users act as that role unless their `role` setting names another, so neither owns the objects that it creates.
 postgresql_roles: {}
 
 # Privileges to grant to roles, in the format of the postgresql_state module.

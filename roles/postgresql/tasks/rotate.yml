@@ -58,13 +58,14 @@
       ansible.builtin.import_tasks: main/member.yml
 
 - name: Wait until no client is connected as an old user
-  holdfast.platform.postgresql_sessions:
-    roles: "{{ __postgresql_old_users }}"
+  holdfast.platform.drain_connections:
+    service: postgresql
+    users: "{{ __postgresql_old_users }}"
     pooler_port: "{{ postgresql_pooled_port }}"
     timeout: "{{ postgresql_rotation_drain }}"
   when: __postgresql_old_users | length > 0
   vars:
-    __postgresql_old_users: "{{ lookup('holdfast.platform.postgresql_roles', postgresql_roles, drained=true) }}"
+    __postgresql_old_users: "{{ lookup('holdfast.platform.accounts', 'postgresql', postgresql_roles, drained=true) }}"
 
 - name: Check that the members use the new credentials
   ansible.builtin.include_tasks: rotate/drained.yml

@@ -21,8 +21,8 @@ prometheus_remote_write: []
 # Scrape interval.
 prometheus_interval: 15s
 
-# Scrape jobs, as returned by P(holdfast.platform.metrics#lookup).
-prometheus_jobs: "{{ lookup('holdfast.platform.metrics') }}"
+# Scrape jobs, from the view V(metrics) of P(holdfast.platform.catalog#lookup).
+prometheus_jobs: "{{ lookup('holdfast.platform.catalog', 'metrics') }}"
 
 # Scrape jobs for targets that Holdfast does not manage, in Prometheus's `scrape_configs` format.
 prometheus_extra_jobs: []
@@ -30,7 +30,7 @@ prometheus_extra_jobs: []
 # Alerts
 # ------
 # Rule groups, in Prometheus's format. Defaults to the rules of the site's services.
-prometheus_rules: "{{ lookup('holdfast.platform.alert_rules') }}"
+prometheus_rules: "{{ lookup('holdfast.platform.catalog', 'alert_rules') }}"
 
 # Additional rule groups. Mark their templates as `!unsafe`, so that Prometheus evaluates them instead of Ansible.
 prometheus_extra_rules: []

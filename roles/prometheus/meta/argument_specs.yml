@@ -30,8 +30,8 @@ argument_specs:
         type: str
         default: 15s
       prometheus_jobs:
-        description: Scrape jobs, as returned by P(holdfast.platform.metrics#lookup). Defaults to all services of the site
-          whose descriptors define metrics.
+        description: Scrape jobs, from the view V(metrics) of P(holdfast.platform.catalog#lookup). Defaults to all services of
+          the site whose descriptors define metrics.
         type: list
         elements: dict
       prometheus_extra_jobs:

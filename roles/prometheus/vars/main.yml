@@ -45,7 +45,7 @@ __prometheus_alertmanager_user: "{{ lookup('holdfast.platform.user', 'alertmanag
 __prometheus_alertmanager_password: "{{ lookup('holdfast.platform.secret', 'alertmanager/web') if __prometheus_alertmanagers else '' }}"
 
 # Members that are probed from another zone, and their probers.
-__prometheus_probes: "{{ lookup('holdfast.platform.probes') }}"
+__prometheus_probes: "{{ lookup('holdfast.platform.catalog', 'probes') }}"
 
 # The host names of each job.
 __prometheus_expected_targets: >-

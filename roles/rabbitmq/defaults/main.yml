@@ -27,7 +27,8 @@ rabbitmq_cluster_port: "{{ lookup('holdfast.platform.port', 'rabbitmq', 'cluster
 # Virtual hosts by name, each with its exchanges, queues, bindings, policies, limits and parameters (docs/services/rabbitmq.md).
 rabbitmq_vhosts: {}
 
-# Application users by name, in the format of P(holdfast.platform.rabbitmq_users#lookup).
+# Application users by name. Each has a `secret`, or `certificate` to log in with a client certificate, and can have `tags`, `limits`, `permissions` and
+# `topic_permissions` as in M(holdfast.platform.rabbitmq_state). An alternating secret yields `<name>_a` and `<name>_b`, with the same permissions.
 rabbitmq_users: {}
 
 # Definitions exports (paths or patterns, relative to the inventory) whose objects are also declared. rabbitmq_vhosts and rabbitmq_users take precedence.

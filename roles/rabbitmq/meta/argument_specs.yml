@@ -34,7 +34,9 @@ argument_specs:
         type: dict
         default: {}
       rabbitmq_users:
-        description: Application users by name, in the format of P(holdfast.platform.rabbitmq_users#lookup).
+        description: Application users by name. Each has a `secret`, or `certificate` to log in with a client certificate, and
+          can have `tags`, `limits`, `permissions` and `topic_permissions` as in M(holdfast.platform.rabbitmq_state). An alternating
+          secret yields `<name>_a` and `<name>_b`, with the same permissions.
         type: dict
         no_log: false
         default: {}

@@ -55,15 +55,19 @@
   throttle: 1
 
 - name: Wait until the old users have no connections
-  holdfast.platform.rabbitmq_clients:
+  holdfast.platform.drain_connections:
+    service: rabbitmq
     users: "{{ __rabbitmq_retiring_users }}"
     timeout: "{{ rabbitmq_rotation_drain | holdfast.platform.typed('rabbitmq_rotation_drain') }}"
-  module_defaults:
-    holdfast.platform.rabbitmq_clients: "{{ __rabbitmq_access }}"
+    name: "{{ __rabbitmq_access.name }}"
+    members: "{{ __rabbitmq_access.members }}"
+    ca: "{{ __rabbitmq_access.ca }}"
+    user: "{{ __rabbitmq_access.user }}"
+    password: "{{ __rabbitmq_access.password }}"
   when: __rabbitmq_retiring_users | length > 0
   run_once: true
   vars:
-    __rabbitmq_retiring_users: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users, drained=true) }}"
+    __rabbitmq_retiring_users: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', rabbitmq_users, drained=true) }}"
 
 - name: Verify that the old administrator password is rejected
   holdfast.platform.credentials:

@@ -119,7 +119,7 @@ __rabbitmq_own_users:
     own: true
     tags: [administrator]
     permissions: {holdfast: {configure: ".*", write: ".*", read: ".*"}}
-__rabbitmq_accounts: "{{ lookup('holdfast.platform.rabbitmq_users', rabbitmq_users | combine(__rabbitmq_own_users)) }}"
+__rabbitmq_accounts: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', rabbitmq_users | combine(__rabbitmq_own_users)) }}"
 __rabbitmq_definitions: >-
   {{ query('holdfast.platform.documents', rabbitmq_definitions_files | holdfast.platform.listed, variable='rabbitmq_definitions_files') }}
 # Default options for the rabbitmq_state module.

@@ -78,13 +78,15 @@ redis_settings: {}
 
 # Users
 # -----
-# Application users, by name, in the format of P(holdfast.platform.redis_users#lookup).
+# Application users, by name. Each has a `secret` and the `keys` patterns that it can access. `channels` lists its Pub/Sub channels, by default none.
+# `commands` uses ACL SETUSER syntax, and defaults to all that are neither dangerous nor administrative. `discovery` lists its commands on the Sentinels,
+# by default those that discover the primary. Each list can also be a space-separated string. During a rotation, a user has both passwords.
 redis_users: {}
 
 # Passwords
 # ---------
 # Candidate passwords of the administrator, with the current one first. Defaults to the site's secret redis/admin.
-redis_admin_passwords: "{{ lookup('holdfast.platform.redis_users', {'holdfast': {'secret': 'redis/admin'}})[0].passwords }}"
+redis_admin_passwords: "{{ lookup('holdfast.platform.accounts', 'redis', {'holdfast': {'secret': 'redis/admin'}})[0].passwords }}"
 
 # Password that replicas use to authenticate to their primary.
 redis_replica_password: "{{ lookup('holdfast.platform.secret', 'redis/replica') }}"

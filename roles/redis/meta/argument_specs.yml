@@ -99,7 +99,10 @@ argument_specs:
         type: dict
         default: {}
       redis_users:
-        description: Application users, by name, in the format of P(holdfast.platform.redis_users#lookup).
+        description: Application users, by name. Each has a `secret` and the `keys` patterns that it can access. `channels` lists
+          its Pub/Sub channels, by default none. `commands` uses ACL SETUSER syntax, and defaults to all that are neither dangerous
+          nor administrative. `discovery` lists its commands on the Sentinels, by default those that discover the primary. Each
+          list can also be a space-separated string. During a rotation, a user has both passwords.
         type: dict
         no_log: false
         default: {}

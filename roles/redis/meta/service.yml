@@ -24,6 +24,7 @@ certificates:
   redis: {owner: redis, group: redis, usage: [server, client], names: [redis], ports: [server, sentinel, metrics]}
 metrics: {port: metrics}
 login: {port: server}
+accounts: {rotation: dual, defaults: {keys: [], channels: []}, drain: age}
 inputs:
   redis_users: {secret: str, keys: words, channels: words, commands: words, discovery: words}
 uses:

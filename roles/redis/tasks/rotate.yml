@@ -50,15 +50,18 @@
 
 # Redis reports a connection's age but not its password. Connections opened before the applications were updated used the old one.
 - name: Wait until the old connections are closed
-  holdfast.platform.redis_clients:
+  holdfast.platform.drain_connections:
+    service: redis
     since: "{{ __redis_cutoff_times }}"
     timeout: "{{ redis_rotation_drain }}"
-  module_defaults:
-    holdfast.platform.redis_clients: "{{ __redis_cluster_access }}"
+    members: "{{ __redis_cluster_access.members }}"
+    ca: "{{ __redis_cluster_access.ca }}"
+    user: "{{ __redis_cluster_access.user }}"
+    passwords: "{{ __redis_cluster_access.passwords }}"
   when: __redis_cutoff_times | length > 0
   run_once: true
   vars:
-    __redis_cutoff_times: "{{ lookup('holdfast.platform.redis_users', redis_users, drained=true) }}"
+    __redis_cutoff_times: "{{ lookup('holdfast.platform.accounts', 'redis', redis_users, drained=true) }}"
 
 - name: Verify that the old internal passwords are rejected
   holdfast.platform.credentials:

@@ -197,7 +197,7 @@ __redis_member_access: >-
 
 # All users with their currently valid passwords. For replica and Sentinel permissions, see redis.io, ACL rules for Sentinel and Replicas.
 __redis_accounts: >-
-  {{ lookup('holdfast.platform.redis_users', redis_users | combine(__redis_internal_users, __redis_exporter_user if __redis_exporter_enabled else {})) }}
+  {{ lookup('holdfast.platform.accounts', 'redis', redis_users | combine(__redis_internal_users, __redis_exporter_user if __redis_exporter_enabled else {})) }}
 # The exporter cannot read keys or settings, which include passwords.
 __redis_exporter_user:
   holdfast-metrics:

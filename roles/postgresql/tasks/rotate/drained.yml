@@ -1,13 +1,14 @@
 ---
 - name: Wait until no member is connected as an old user
-  holdfast.platform.postgresql_sessions:
-    roles: "{{ __postgresql_old_internal_users }}"
+  holdfast.platform.drain_connections:
+    service: postgresql
+    users: "{{ __postgresql_old_internal_users }}"
     pooler_port: "{{ postgresql_pooled_port }}"
     timeout: "{{ postgresql_rotation_drain }}"
     local: true
   when: __postgresql_old_internal_users | length > 0
   vars:
-    __postgresql_old_internal_users: "{{ lookup('holdfast.platform.postgresql_roles', __postgresql_roles, drained=true) }}"
+    __postgresql_old_internal_users: "{{ lookup('holdfast.platform.accounts', 'postgresql', __postgresql_roles, drained=true) }}"
 
 # Patroni reloads its configuration file at the end of an HA loop cycle.
 - name: Log in with the new credentials from this member
