@@ -117,8 +117,8 @@ class ActionModule(ActionBase):
     def _root(self, configured: str | None) -> Path:
         if configured:
             root = Path(self._loader.path_dwim(configured))
-        elif self._task._role:
-            root = Path(self._task._role._role_path)
+        elif "role_path" in self._variables:
+            root = Path(self._variables["role_path"])
         else:
             root = Path(self._loader.get_basedir())
         if not root.is_dir():

@@ -18,5 +18,5 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Run the module on the host, unless its result is cached."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        role = self._task._role.get_name() if self._task._role else ""
+        role = (task_vars or {}).get("ansible_role_name", "")
         return result | result_cache.execute_cached(self, f"packages_{role}", self._task.args, task_vars or {})

@@ -52,17 +52,14 @@ from ansible import constants as C
 from ansible.playbook.task_include import TaskInclude
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import progress, result_cache
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals, progress
 
 FULL_NAME = "holdfast.platform.progress"
 
 
 def _is_delegated_to_controller(result: Any) -> bool:
-    """Return whether the task was delegated to the controller. The delegate's name is available from core 2.20."""
-    delegate = result.result.get("_ansible_delegated_vars") or {}
-    return (
-        delegate.get("ansible_delegated_host") in progress.LOCAL_HOSTS or delegate.get("ansible_connection") == "local"
-    )
+    name, connection = ansible_internals.delegate(result.result)
+    return name in progress.LOCAL_HOSTS or connection == "local"
 
 
 def _cpu_seconds() -> float:
@@ -128,21 +125,12 @@ class CallbackModule(CallbackBase):
         return str(task.name or task.action).strip()
 
     def _service(self, task: Any) -> str:
-        roles, parent = [], task
-        while parent is not None:
-            role = getattr(parent, "_role", None)
-            if role is not None:
-                roles.append(role.get_name())
-            parent = getattr(parent, "_parent", None)
-        return progress.service_name(roles, self._play_service)
+        return progress.service_name(ansible_internals.role_names(task), self._play_service)
 
     def _label(self, item: Any) -> str:
         return str(self._get_item_label(item))
 
     # Plays and tasks
-
-    def v2_playbook_on_start(self, playbook: Any) -> None:  # noqa: ARG002
-        result_cache.enable()
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         name = play.get_name().strip()
@@ -168,7 +156,7 @@ class CallbackModule(CallbackBase):
         self._hosts_done = 0
         if self._rewrites:
             self._show_status(self._task_name(task))
-        elif not isinstance(task, TaskInclude):
+        elif not isinstance(task, TaskInclude) and task.action != "ansible.builtin.meta":  # it starts once per host
             self._print(f"  {self._elapsed():>5}  {self._task_name(task)}")
 
     # Results
@@ -185,8 +173,6 @@ class CallbackModule(CallbackBase):
             loop=task.loop is not None,
         )
         changed = bool(result.result.get("changed"))
-        if changed or outcome != "ok":
-            result_cache.invalidate(None if task.delegate_to else host)
         self._tally.record(service, host, self._task_name(task), trips=trips, changed=changed, outcome=outcome)
         self._hosts_done += 1
 
@@ -208,7 +194,7 @@ class CallbackModule(CallbackBase):
             self._print_result("changed", result, C.COLOR_CHANGED, note=note, lines=progress.changed_paths(data))
             self._print_diff(result)
             self._print_details(result)
-        elif data.get("_ansible_verbose_always"):
+        elif ansible_internals.is_message(data):
             self._print_message(result)
         elif self._run_is_verbose(result) and not isinstance(result.task, TaskInclude):
             self._print_result("ok", result, C.COLOR_OK)
@@ -262,7 +248,7 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
         self._warn(result)
-        if result.result.get("_ansible_verbose_always"):
+        if ansible_internals.is_message(result.result):
             self._print_message(result)
 
     def v2_runner_item_on_failed(self, result: Any) -> None:

@@ -114,6 +114,7 @@ from ansible.template import Templar
 
 try:
     from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import SITE_LOCK
+    from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
     from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import store
     from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
     from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, model, variable_files
@@ -172,6 +173,7 @@ class InventoryModule(BaseInventoryPlugin):
     def _parse(self, inventory: Any, loader: Any, path: str) -> None:
         if IMPORT_ERROR:
             raise IMPORT_ERROR
+        ansible_internals.check_version()
         if Path(path).name not in SITE_FILE_NAMES:
             raise AnsibleParserError(f"{path}: invalid name for a site file; name it site.yml, in its own directory")
         directory = Path(path).parent.resolve()

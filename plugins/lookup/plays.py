@@ -43,7 +43,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import warm
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals, change_watcher, warm
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import PLAN
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
@@ -55,6 +55,7 @@ class LookupModule(LookupBase):
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[str]:  # noqa: ARG002
         """Write the playbook and return its path. Ansible reads playbooks before any task runs."""
         (operation,) = terms
+        ansible_internals.check_version()
         warm.up()
         all_groups = (variables or {}).get("groups", {})
         # If a controller omitted a whole pool, the site may have a service whose group is empty.
@@ -80,4 +81,5 @@ class LookupModule(LookupBase):
             plays.DEPLOYED.update(selected or services.services)
         path = Path(constants.DEFAULT_LOCAL_TMP, f"{operation}.yml")
         path.write_text(text, encoding="utf-8")
+        change_watcher.install(path.parent)
         return [str(path)]

@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import change_watcher
 from tests.integration.conftest import RunningLab
 
 HOST = "app-c1"
@@ -33,6 +34,7 @@ def run(lab: RunningLab, tmp_path: Path) -> Iterator[Run]:
     playbook, statistics_file = tmp_path / "play.yml", tmp_path / "stats.json"
     play = {"name": "settled", "hosts": HOST, "gather_facts": False, "become": True, "tasks": TASKS}
     playbook.write_text(f"---\n{yaml.safe_dump([play])}", encoding="utf-8")
+    change_watcher.install(tmp_path)
 
     def run_playbook(*options: str) -> tuple[int, int]:
         argv = ["ansible-playbook", "-i", str(lab.inventory), str(playbook), *options]

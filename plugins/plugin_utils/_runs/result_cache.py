@@ -5,7 +5,7 @@
 
 A run's first round trip to a host fetches the host's cached results that are still valid. They are stored in the run's
 private temporary directory until the run ends or something changes on that host. Steps run in separate processes, so
-the cache uses files. The directory only exists if the run's callback watches for changes. See
+the cache uses files. The directory only exists if change_watcher.py watches for changes. See
 docs/decisions/0030-settled.md for the rationale.
 """
 

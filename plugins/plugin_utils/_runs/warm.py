@@ -5,32 +5,29 @@
 
 from __future__ import annotations
 
+import gc
+import inspect
 from functools import cache
 from pathlib import Path
 
 from ansible.plugins import loader
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import payloads, result_cache, templates
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 
 PLUGINS = Path(__file__).resolve().parents[2]
 
 
 @cache
-def caches() -> None:
-    """Reuse the module payloads and compiled templates of earlier runs."""
-    payloads.carry()
-    templates.enable_bytecode_cache()
-
-
-@cache
 def up() -> None:
     """Load this collection's plugins, the filters and tests, and the connection, become and shell plugins."""
-    caches()
     result_cache.code_digest()
     for kind, found in (("action", loader.action_loader), ("lookup", loader.lookup_loader)):
         for file in (PLUGINS / kind).glob("*.py"):
             found.get(f"holdfast.platform.{file.stem}", class_only=True)
-    templates.preload_plugins(loader.filter_loader, "bool", [file.stem for file in (PLUGINS / "filter").glob("*.py")])
-    templates.preload_plugins(loader.test_loader, "version", [])
+    for name in ("ansible.builtin.bool", "holdfast.platform.listed"):  # one filter loads all of its collection
+        loader.filter_loader.get(name)
+    loader.test_loader.get("ansible.builtin.version")
     for found, name in ((loader.connection_loader, "ssh"), (loader.become_loader, "sudo"), (loader.shell_loader, "sh")):
         found.get(name, class_only=True)
+    inspect.stack()  # Ansible calls this for each skipped task, and the first call resolves the path of every module
+    gc.freeze()  # a garbage collection in a worker would copy every page that it shares with this process

@@ -24,6 +24,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.template import trust_as_template
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DATA_LOSS_VARIABLE
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import ROLES, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import (
     distributions,
@@ -339,7 +340,7 @@ def validate_inventory(variables: Mapping[str, Any]) -> None:
         return
     problems: dict[str, Problem] = {}
     for name in variables["groups"]["all"]:
-        host = dict(variables["hostvars"].raw_get(name))
+        host = dict(ansible_internals.raw_variables(variables["hostvars"], name))
         host_problems = list(coerce_variables(host, "inventory"))
         if "\ufeff" in name:
             file = str(host["inventory_file"])

@@ -14,12 +14,11 @@ other inventories may add hosts that are not part of the site.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
-from ansible.inventory.helpers import get_group_vars
-
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
@@ -78,18 +77,13 @@ class Inventory:
     def variables_of(self, host: str) -> Mapping[str, Any]:
         """Return all variables of any host of the site, with their templates unresolved."""
         if host not in self._absent:
-            raw: Mapping[str, Any] = self._hostvars.raw_get(host)
+            raw: Mapping[str, Any] = ansible_internals.raw_variables(self._hostvars, host)
             return raw
         # Controllers keep the groups, with their variables.
-        host_vars, all_groups = self._absent[host], self._hostvars._inventory.groups
-        direct = [
-            all_groups[name]
-            for name in ("all", f"pool_{host_vars['pool']}", f"zone_{host_vars['zone']}")
-            if name in all_groups
-        ]
-        groups = {*direct, *(ancestor for group in direct for ancestor in group.get_ancestors())}
+        own = self._absent[host]
+        groups = ("all", f"pool_{own['pool']}", f"zone_{own['zone']}")
         run = {"inventory_hostname": host, "groups": self._groups, "hostvars": self._hostvars}
-        return {**get_group_vars(groups), **host_vars, **self._hostvars._variable_manager.extra_vars, **run}
+        return ansible_internals.variables_in_groups(self._hostvars, groups, own) | run
 
     def overrides(self) -> Mapping[str, Mapping[str, int]]:
         """Return the site's port overrides, {service: {port: number}}.
@@ -199,9 +193,8 @@ class Inventory:
 
         :raises InventoryError: the site has services that this run cannot find, so firewalls would close their ports.
         """
-        inventory = getattr(self._hostvars, "_inventory", None) if self._planned else None
-        group = inventory.groups.get(PLAN) if inventory is not None else None
-        plan: Mapping[str, Any] = group.vars[PLAN] if group is not None else {"hosts": {}, "groups": {}}
+        group = ansible_internals.inventory_variables(self._hostvars, "groups")(PLAN) if self._planned else {}
+        plan: Mapping[str, Any] = group.get(PLAN, {"hosts": {}, "groups": {}})
         if unknown := [name for name in plan.get("services", ()) if name not in load(check=False).services]:
             fix = f"set their directory in ansible.cfg: roles_path = {self._variables['site_directory']}/roles"
             raise InventoryError([Problem("inventory", "services", ", ".join(unknown), "not found in this run", fix)])
@@ -231,6 +224,10 @@ class Inventory:
         absent = [name for name, host in self._absent.items() if host["pool"] in pools]
         return [*self._groups.get(group, ()), *absent]
 
+    @cached_property
+    def _own_variables(self) -> Callable[[str], Mapping[str, Any]]:
+        return ansible_internals.inventory_variables(self._hostvars, "hosts")
+
     def _host_variable(self, host: str, name: str) -> Any:
         """Return a variable of any host. The site plugin's address is read directly; Ansible merges all others."""
         if host in self._absent:
@@ -238,13 +235,10 @@ class Inventory:
                 return self._absent[host][name]
             raw = self.variables_of(host)
             return self._templar.copy_with_new_env(available_variables=raw).template(raw.get(name))
+        if name == "address" and self._planned and name in (own := self._own_variables(host)):
+            return own[name]
         if host not in self._hostvars:
             raise InventoryError([Problem("inventory", "hosts", host, "no such host", nearest(host, self._site))])
-        # hostvars[host] merges and copies all of the host's variables, which takes 0.3 ms. No public API fetches less.
-        inventory = getattr(self._hostvars, "_inventory", None) if self._planned else None
-        host_vars = inventory.get_host(host).vars if inventory is not None else {}
-        if name == "address" and name in host_vars:
-            return host_vars[name]
         merged = self._hostvars[host]
         reject_overriding_facts(merged, host)
         return merged.get(name)

@@ -13,8 +13,8 @@ from typing import Any
 import yaml
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import is_encrypted
-from ansible.utils.vars import load_extra_vars
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import hints, limits
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
@@ -32,12 +32,11 @@ def check(
 ) -> list[str]:
     """Convert the variables next to a site file and on the command line, and return the warnings about them.
 
-    Ansible's loader reads each file once and always returns the same object, so every host, role and template sees the
-    changes made here. own: names that cannot be set. groups, hosts: those in the inventory.
+    own: names that cannot be set. groups, hosts: those in the inventory.
 
     :raises InvalidError: with every problem that was found.
     """
-    problems = list(coerce_variables(load_extra_vars(loader), "--extra-vars", secret=True))
+    problems = list(coerce_variables(ansible_internals.extra_variables(loader), "--extra-vars", secret=True))
     files = []
     for folder in ("group_vars", "host_vars"):
         for file in map(str, loader.find_vars_files(str(directory), folder)):
@@ -62,7 +61,7 @@ def _load(file: str, loader: Any) -> tuple[str, Any]:
         with contextlib.suppress(UnicodeDecodeError, yaml.YAMLError):  # Ansible decides whether it is readable
             text = _within_limits(data.decode("utf-8-sig"), file)
     try:
-        return text, loader.load_from_file(file, cache="all", unsafe=True, trusted_as_template=True)
+        return text, ansible_internals.file_variables(loader, file)
     except AnsibleError:
         problems: tuple[Problem, ...] = () if is_encrypted(data) else unreadable(data, file)
         raise InvalidError(problems) from None

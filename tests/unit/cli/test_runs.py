@@ -43,7 +43,6 @@ def test_text_arrives_as_typed_and_only_the_answer_is_on_stdout(installed):
         quiet: true
         that:
           - lookup('config', 'host_key_checking', plugin_type='connection', plugin_name='ssh')
-          - lookup('pipe', 'ls ~/.ansible/tmp/ansible-local-*') is search('holdfast-settled')
           - (lookup('env', 'AWX_ISOLATED_DATA_DIR') ~ '/command') is not exists
     - {debug: {msg: hidden}, no_log: true}
     - block: [fail: {msg: rescued}]

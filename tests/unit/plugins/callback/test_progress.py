@@ -5,14 +5,12 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
 import pty
 import subprocess
 import sys
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -202,34 +200,3 @@ def test_output_under_ansible_runner_has_no_status_line_or_secrets(site: Path) -
     assert "service  " in text
     assert "\033[2K" not in text
     assert "CONFIDENTIAL" not in text
-
-
-@pytest.mark.parametrize(
-    ("task", "still_cached"),
-    [
-        ({"ansible.builtin.command": "/bin/true", "changed_when": "inventory_hostname == 'one'"}, ["two"]),
-        ({"ansible.builtin.fail": None, "when": "inventory_hostname == 'one'", "ignore_errors": True}, ["two"]),
-        ({"ansible.builtin.command": "/bin/true", "changed_when": False}, ["one", "two"]),
-        ({"ansible.builtin.command": "/bin/true", "delegate_to": "two", "run_once": True}, []),
-    ],
-    ids=["change", "failure", "no change", "delegated change"],
-)  # fmt: skip
-def test_change_or_failure_invalidates_the_unchanged_cache(
-    site: Path, task: dict[str, Any], still_cached: list[str]
-) -> None:
-    files = {hashlib.sha256(host.encode()).hexdigest(): host for host in ("one", "two")}
-    cache_directory = f"{site}/tmp/ansible-local-*/holdfast-settled"
-    fill_cache = {"ansible.builtin.shell": f"cd {cache_directory} && touch {' '.join(files)}", "changed_when": False}
-    list_cache = {
-        "ansible.builtin.shell": f"ls {cache_directory} > {site}/left || true",
-        "changed_when": False,
-        "run_once": True,
-    }
-    play = {"name": "demo", "hosts": "one,two", "gather_facts": False, "tasks": [fill_cache, task, list_cache]}
-    (site / "play.yml").write_text(json.dumps([play]))
-    result = subprocess.run(
-        command(), cwd=site, env=environment(site) | {"ANSIBLE_LOCAL_TEMP": str(site / "tmp")},
-        capture_output=True, text=True, check=False, timeout=120,
-    )  # fmt: skip
-    assert result.returncode == 0, result.stdout
-    assert sorted(files[name] for name in (site / "left").read_text().split()) == still_cached
