@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Mapping
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import Any
 
+from ansible import constants as C
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
@@ -48,7 +51,7 @@ class ActionModule(ActionBase):
                     "the first in playbooks/site.yml, creates it"
                 )
             if authority is not None:
-                pki.check_authority(authority, now)
+                _check_once(authority, now)
             directory = arguments["directory"] or f"/etc/holdfast/pki/{arguments['service']}"
             call = {"service": arguments["service"], "directory": directory}
             payload: dict[str, Any] = {
@@ -108,6 +111,15 @@ class ActionModule(ActionBase):
             addresses=[self._templar.template(variables.get(name)) for name in ("address", "ansible_host")],
             lifetime=arguments["lifetime"],
         )
+
+
+def _check_once(authority: pki.Authority, now: datetime) -> None:
+    """Check a CA in the first task of a run that uses it, because that takes a TLS handshake. Raises PkiError."""
+    digest = hashlib.sha256((authority.roots[0] + authority.intermediate.certificate).encode()).hexdigest()
+    checked = Path(C.DEFAULT_LOCAL_TMP, f"holdfast-checked-{digest}")
+    if not checked.exists():
+        pki.check_authority(authority, now)
+        checked.touch()
 
 
 def _effects(option: str, effects: Mapping[str, Any]) -> Mapping[str, Any]:

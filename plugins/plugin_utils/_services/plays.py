@@ -10,6 +10,7 @@ from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import role_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, CatalogueError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem, nearest
 
@@ -96,5 +97,6 @@ def text(
         operation=operation,
         services=services,
         following=following,
+        is_optional=lambda service: role_variables.defines(service, "unneeded"),
         on_request=operation in EXPLICIT_OPERATIONS and not chosen,
     )

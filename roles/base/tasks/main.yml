@@ -8,35 +8,30 @@
   register: __base_login_result
   when: not ansible_user | default('') and ansible_connection | default('') != 'local'
 
-- name: Check that the login user will still be allowed to log in
-  ansible.builtin.assert:
-    that: base_ssh_root == 'prohibit-password' or __base_login != 'root' or ansible_connection | default('') == 'local'
-    fail_msg: >-
-      this run logs in as root, but base_ssh_root: "no" disables root login; nothing was changed. Log in as an administrator with sudo access
-      (ansible_user), or set base_ssh_root: prohibit-password
-    quiet: true
-
-- name: Validate the administrators' names and keys
-  ansible.builtin.assert:
-    that: __base_keys | holdfast.platform.authorized_keys('/') is mapping
-    quiet: true
-
-# Run once, because each lookup inspects every host.
-- name: Find the jump hosts of the inventory and of this run
+# Run once, because each value covers every host.
+- name: Find the jump hosts and the names of the site's hosts
   ansible.builtin.set_fact:
     __base_jump_hosts: "{{ lookup('holdfast.platform.jump_hosts') }}"
     __base_run_jump_hosts: "{{ lookup('holdfast.platform.jump_hosts', here=true) }}"
+    __base_hosts_by_domain: "{{ {base_domain: __base_hosts_lines} }}"
   run_once: true
 
-# This host would stay reachable, so the bundle's lockout protection below would not detect the problem.
-- name: Check that SSH forwarding stays enabled on this run's jump hosts
+# A jump host would stay reachable, so the bundle's lockout protection below would not detect that it no longer forwards.
+- name: Validate the administrators' keys, and check that this run keeps its SSH access
   ansible.builtin.assert:
-    that: base_ssh_forwarding | bool
+    that:
+      - base_ssh_root == 'prohibit-password' or __base_login != 'root' or ansible_connection | default('') == 'local'
+      - __base_keys | holdfast.platform.authorized_keys('/') is mapping
+      - inventory_hostname not in __base_run_jump_hosts or base_ssh_forwarding | bool
     fail_msg: >-
+      {% if inventory_hostname in __base_run_jump_hosts and not base_ssh_forwarding | bool -%}
       base_ssh_forwarding is false for {{ inventory_hostname }}, but this run uses it as a jump host; nothing was changed on this host.
       Set base_ssh_forwarding: true in the inventory for this host
+      {%- else -%}
+      this run logs in as root, but base_ssh_root: "no" disables root login; nothing was changed. Log in as an administrator with sudo access
+      (ansible_user), or set base_ssh_root: prohibit-password
+      {%- endif %}
     quiet: true
-  when: inventory_hostname in __base_run_jump_hosts
 
 - name: Install the packages
   holdfast.platform.packages:

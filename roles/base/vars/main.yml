@@ -65,6 +65,11 @@ __base_validate:
 # The short host name: the inventory name without its domain, or 10-0-1-11 if the inventory name is an address.
 __base_name: "{{ inventory_hostname | regex_replace(*__base_short_name) | replace('.', '-') }}"
 __base_short_name: ['^(?![0-9.]+$)([^.]+)\..*$', '\1']
+# The site's hosts in /etc/hosts.
+__base_hosts_lines: |-
+  {% for host in lookup('holdfast.platform.hosts', 'site') %}
+  {{ host.address }} {{ [host.fqdn, host.name | regex_replace(*__base_short_name) | replace('.', '-')] | unique | join(' ') }}
+  {% endfor %}
 # The current host name, as collected at the start of a site deployment. This saves a module call.
 __base_current_name: "{{ (site_assessment | default({})).name | default('') }}"
 

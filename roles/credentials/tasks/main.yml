@@ -2,4 +2,4 @@
 - name: Write the application credential files
   holdfast.platform.credentials:
     credentials: "{{ lookup('holdfast.platform.credentials', credentials_files) }}"
-  when: credentials_files | length > 0
+  when: not __credentials_unneeded

@@ -44,9 +44,9 @@
         bundles: [etcd]
         ready:
           url: "https://{{ __etcd_self.address }}:{{ etcd_client_port }}/health"
-          ca: "{{ __etcd_access.ca }}"
-          certificate: "{{ __etcd_access.certificate }}"
-          key: "{{ __etcd_access.key }}"
+          ca: "{{ __etcd_login.ca }}"
+          certificate: "{{ __etcd_login.certificate }}"
+          key: "{{ __etcd_login.key }}"
         guard: "{{ __etcd_guard }}"
       register: __etcd_run
 

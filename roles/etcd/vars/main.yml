@@ -55,7 +55,8 @@ __etcd_login:
   key: "{{ __etcd_pki }}/etcd.key"
   user: "{{ etcd_root_user }}"
   password: "{{ etcd_root_password }}"
-__etcd_access: "{{ __etcd_login | combine({'endpoints': etcd_members | holdfast.platform.endpoints(etcd_client_port)}) }}"
+__etcd_endpoints: "{{ etcd_members | holdfast.platform.endpoints(etcd_client_port) }}"
+__etcd_access: "{{ __etcd_login | combine({'endpoints': __etcd_endpoints}) }}"
 
 # The two administrator accounts. Outside of a rotation, only one can log in.
 __etcd_administrators: >-
@@ -68,14 +69,14 @@ __etcd_logins:
   - {secret: etcd/root, user: root, own: true, login: "{{ __etcd_login_at | combine({'kind': 'etcd'}) }}"}
   - {secret: etcd/token, user: root, own: true, login: "{{ __etcd_login_at | combine({'kind': 'etcd_token'}) }}"}
 __etcd_login_at: >-
-  {{ __etcd_login | combine({'hosts': __etcd_access.endpoints}) | dict2items | rejectattr('key', 'in', ['user', 'password']) | items2dict }}
+  {{ __etcd_login | combine({'hosts': __etcd_endpoints}) | dict2items | rejectattr('key', 'in', ['user', 'password']) | items2dict }}
 
 # The guard for stopping members. The cluster lock is stored in the cluster itself.
 __etcd_guard:
   kind: etcd
   name: "{{ inventory_hostname }}"
   controller: "{{ lookup('holdfast.platform.controller') }}"
-  members: "{{ dict(etcd_members | map(attribute='name') | zip(__etcd_access.endpoints)) }}"
+  members: "{{ dict(etcd_members | map(attribute='name') | zip(__etcd_endpoints)) }}"
   access: "{{ __etcd_login }}"
   lock: "{{ __etcd_access | combine({'prefix': '/holdfast/etcd/guard/'}) }}"
 
@@ -87,9 +88,9 @@ __etcd_ctl:
   ETCDCTL_ENDPOINTS: "{{ __etcd_local_url }}"
   ETCDCTL_COMMAND_TIMEOUT: 120s
   ETCDCTL_DIAL_TIMEOUT: 60s            # includes the login, which takes seconds on a busy host
-  ETCDCTL_CACERT: "{{ __etcd_access.ca }}"
-  ETCDCTL_CERT: "{{ __etcd_access.certificate }}"
-  ETCDCTL_KEY: "{{ __etcd_access.key }}"
+  ETCDCTL_CACERT: "{{ __etcd_login.ca }}"
+  ETCDCTL_CERT: "{{ __etcd_login.certificate }}"
+  ETCDCTL_KEY: "{{ __etcd_login.key }}"
   ETCDCTL_USER: "{{ etcd_root_user }}:{{ etcd_root_password }}"
 
 # The backup definition: source, method and repositories.

@@ -1,6 +1,6 @@
 ---
 - name: Deploy the node exporter if the site scrapes metrics
-  when: __node_exporter_scraped
+  when: not __node_exporter_unneeded
   block:
     - name: Install the packages
       holdfast.platform.packages:

@@ -3,4 +3,4 @@
 - name: Check the node exporter units
   holdfast.platform.host_health:
     units: ["{{ __node_exporter_unit }}", "{{ __node_exporter_timer }}"]
-  when: __node_exporter_scraped
+  when: not __node_exporter_unneeded

@@ -1,7 +1,7 @@
 ---
 __node_exporter_packages: [prometheus-node-exporter, dbus, openssl]
 # The exporter only runs if something scrapes it.
-__node_exporter_scraped: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length > 0 }}"
+__node_exporter_unneeded: "{{ lookup('holdfast.platform.sources', 'node_exporter', 'metrics') | length == 0 }}"
 
 __node_exporter_unit: prometheus-node-exporter.service
 __node_exporter_timer: holdfast-certificate-ends.timer

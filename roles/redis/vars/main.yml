@@ -143,7 +143,7 @@ __redis_running: >-
       'save': redis_save, 'min-replicas-to-write': redis_min_replicas_to_write, 'min-replicas-max-lag': redis_min_replicas_max_lag,
       'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': 1,
       'repl-timeout': 60, 'repl-backlog-size': '16mb', 'tcp-keepalive': 60, 'replica-read-only': 'yes'}
-  | combine(redis_settings | holdfast.platform.unreserved('redis_settings', __redis_reserved))
+  | combine(redis_settings | holdfast.platform.unreserved('redis_settings', __redis_reserved) if redis_settings else {})
   | combine(__redis_replication_settings, __redis_shards_running if __redis_shards else {}) }}
 __redis_replication_settings: {replica-announce-ip: "{{ __redis_self.address }}", masteruser: replica, masterauth: "{{ redis_replica_password }}"}
 
@@ -173,7 +173,7 @@ __redis_addresses: "{{ dict(__redis_names | zip(redis_members | holdfast.platfor
 __redis_sentinels: >-
   {{ {} if __redis_shards else
   dict(__redis_names | zip(redis_members | holdfast.platform.endpoints(redis_sentinel_port) | map('regex_replace', '^https://', ''))) }}
-__redis_zones: "{{ dict(__redis_names | zip(redis_members | map(attribute='zone'))) }}"
+__redis_zones: "{{ redis_members | items2dict('name', 'zone') }}"
 
 # Default parameters for all modules of this role.
 __redis_access: "{{ __redis_cluster_access | combine({'name': inventory_hostname}) }}"

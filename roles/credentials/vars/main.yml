@@ -1,0 +1,2 @@
+---
+__credentials_unneeded: "{{ not credentials_files }}"
