@@ -244,7 +244,7 @@ chaos: lab ## inject faults under load and check for lost writes; SERVICE=postgr
 alerts-test: site ## SITE=monitoring: inject the fault behind each critical alert and wait for the notification; FOR=30s shortens the rules
 	@.venv/bin/python -m tests.alerts $(if $(FOR),--for '$(FOR)') $(ARGS)
 
-bench: site ## measure a deployment that changes nothing, and the same work with stock modules
+bench: venv ## compare a deployment that changes nothing with release ff3bdb2 on a new lab; ARGS=--simulated needs no lab
 	@python -m tests.bench.run --site $(SITE) $(ARGS)
 
 ## The checkout

@@ -13,6 +13,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, pin_file, pins, site_versions
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 ARGUMENTS = {
@@ -55,7 +56,7 @@ def _site_lock(named: str | None, variables: Mapping[str, Any]) -> Path:
             raise AnsibleActionFail(f"{named}: is the collection's lock file; point mirror_lock to a file of the site")
         return Path(named).absolute()
     for host in variables["groups"]["all"]:
-        if "mirror_lock" in variables["hostvars"].raw_get(host):
+        if "mirror_lock" in ansible_internals.raw_variables(variables["hostvars"], host):
             raise AnsibleActionFail(
                 f"{host} has a mirror_lock that the controller lacks; set it in group_vars/all, without inventory_dir "
                 "or other host variables"

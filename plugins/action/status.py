@@ -18,14 +18,10 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import (
     evidence_file,
     human,
     result_file,
-    warm,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status import request, screen, summary, unverifiable
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
-
-# Ansible imports this file before it forks. A status has no generated plays, whose lookup would do this.
-warm.caches()
 
 
 class ActionModule(MembersAction):

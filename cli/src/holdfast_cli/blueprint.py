@@ -29,6 +29,8 @@ remote_user = {user}
 vault_password_file = {vault_password_file}
 stdout_callback = holdfast.platform.progress
 forks = 8
+# The default, 1 ms, costs CPU time whenever Ansible waits for a host.
+internal_poll_interval = 0.005
 # A busy host answers sudo late; by default it counts as unreachable after 10 seconds.
 timeout = 30
 gathering = explicit

@@ -21,6 +21,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 
 #: Prints world-readable data from a host: its service directories and trusted roots.
 QUERY_COMMAND = (
@@ -116,9 +117,7 @@ def _connection(host: str, variables: Mapping[str, Any], keywords: Mapping[str, 
     context.connection, context.remote_addr, context.become = kind, variables.get("ansible_host", host), False
     connection = connection_loader.get(kind, context)
     connection_vars = {
-        name: variables[name]
-        for name in C.config.get_plugin_vars("connection", connection._load_name)
-        if name in variables
+        name: variables[name] for name in ansible_internals.connection_variable_names(connection) if name in variables
     }
     connection.set_options(task_keys=keywords, var_options=connection_vars)
     return connection

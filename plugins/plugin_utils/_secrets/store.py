@@ -15,8 +15,8 @@ from ansible.errors import AnsibleError
 from ansible.inventory.group import Group
 from ansible.plugins.vars.host_group_vars import VarsModule
 from ansible.template import Templar
-from ansible.utils.vars import load_extra_vars
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     Policy,
     Secret,
@@ -99,7 +99,7 @@ def common_variables(directory: Path, variables: Mapping[str, Any], loader: Any)
     """
     shared = group_vars(directory, "all", loader)
     directories = {"inventory_dir": str(directory), "site_directory": str(directory)}
-    return {**directories, **variables, **shared, **load_extra_vars(loader)}
+    return {**directories, **variables, **shared, **ansible_internals.extra_variables(loader)}
 
 
 def group_vars(directory: Path, group: str, loader: Any) -> dict[str, Any]:

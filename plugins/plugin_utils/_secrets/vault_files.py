@@ -27,6 +27,7 @@ from ansible.parsing.vault import (
     parse_vaulttext_envelope,
 )
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     NAME,
     Secret,
@@ -66,7 +67,7 @@ class Passwords:
                 except AnsibleError as error:
                     raise SecretsError(f"secrets_vault_password_file: {error}") from error
                 loaded.append((C.DEFAULT_VAULT_IDENTITY, secret))
-            self._secrets = loaded + list(self.loader._vault.secrets or [])
+            self._secrets = loaded + ansible_internals.vault_secrets(self.loader)
         if not self._secrets:
             raise SecretsError(
                 f"{path}: no vault password is available; pass --vault-password-file or --vault-id, "
