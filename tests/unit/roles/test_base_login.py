@@ -22,6 +22,7 @@ fresh ansible_user=root base_ssh_root=no
 other base_ssh_root=no
 keys ansible_user=root base_ssh_root=prohibit-password
 people ansible_user=ada base_ssh_root=no
+jump ansible_user=ada base_ssh_root=no
 here ansible_connection=local base_ssh_root=no
 config ansible_user= ansible_ssh_executable=./ssh ansible_become=true base_ssh_root=no
 """
@@ -32,10 +33,17 @@ PATH=.:$PATH exec sh -c "$command"
 """
 
 
-def test_run_as_root_is_refused_if_root_login_would_be_disabled(tmp_path: Path) -> None:
-    first_tasks = yaml.safe_load((ROOT / "roles/base/tasks/main.yml").read_text(encoding="utf-8"))[:2]
+def test_run_that_would_lose_its_ssh_access_is_refused(tmp_path: Path) -> None:
+    find_login, _, check, *_ = yaml.safe_load((ROOT / "roles/base/tasks/main.yml").read_text(encoding="utf-8"))
     vars_file = str(ROOT / "roles/base/vars/main.yml")
-    play = {"hosts": "all", "gather_facts": False, "vars_files": [vars_file], "tasks": first_tasks}
+    site = {"base_users": {}, "base_deploy_user": "", "base_ssh_forwarding": False, "__base_run_jump_hosts": ["jump"]}
+    play = {
+        "hosts": "all",
+        "gather_facts": False,
+        "vars": site,
+        "vars_files": [vars_file],
+        "tasks": [find_login, check],
+    }
     for name, text in {"ssh": SSH, "id": "#!/bin/sh\necho root\n"}.items():
         (tmp_path / name).write_text(text, encoding="utf-8")
         (tmp_path / name).chmod(0o755)
@@ -50,7 +58,9 @@ def test_run_as_root_is_refused_if_root_login_would_be_disabled(tmp_path: Path) 
         text=True,
         check=False,
     )
-    assert set(re.findall(r"^  failed +(\w+)", run.stdout, re.MULTILINE)) == {"fresh", "other", "config"}, (
-        run.stdout + run.stderr
+    refused = dict(
+        re.findall(r"^  failed +(\w+).*\n +(this run logs in as root|base_ssh_forwarding)", run.stdout, re.M)
     )
-    assert "this run logs in as root" in run.stdout
+    as_root = dict.fromkeys(("fresh", "other", "config"), "this run logs in as root")
+    assert refused == as_root | {"jump": "base_ssh_forwarding"}, run.stdout + run.stderr
+    assert run.stdout.count("\n  failed ") == len(refused)
