@@ -60,11 +60,11 @@ def reconcile(client: Client, teams: Teams, *, check: bool) -> list[str]:
     """
     url = client.urls[0]
 
-    def list_teams(_: object) -> Iterable[tuple[Key, Any]]:
+    def list_teams(_live: object) -> Iterable[tuple[Key, Any]]:
         found = client.first(f"/api/teams/search?perpage={_PAGE_SIZE}")[1]["teams"]
         return [(("team", team["name"]), team) for team in found]
 
-    def list_folders(_: object) -> Iterable[tuple[Key, Any]]:
+    def list_folders(_live: object) -> Iterable[tuple[Key, Any]]:
         return [(("folder", one["title"]), one) for one in client.request(url, f"/api/folders?limit={_PAGE_SIZE}")]
 
     def write(change: Change[Key]) -> None:

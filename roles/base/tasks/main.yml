@@ -23,15 +23,15 @@
       - base_ssh_root == 'prohibit-password' or __base_login != 'root' or ansible_connection | default('') == 'local'
       - __base_keys | holdfast.platform.authorized_keys('/') is mapping
       - inventory_hostname not in __base_run_jump_hosts or base_ssh_forwarding | bool
-    fail_msg: >-
-      {% if inventory_hostname in __base_run_jump_hosts and not base_ssh_forwarding | bool -%}
+    fail_msg: "{{ __base_no_forwarding if inventory_hostname in __base_run_jump_hosts and not base_ssh_forwarding | bool else __base_no_root }}"
+    quiet: true
+  vars:
+    __base_no_forwarding: >-
       base_ssh_forwarding is false for {{ inventory_hostname }}, but this run uses it as a jump host; nothing was changed on this host.
       Set base_ssh_forwarding: true in the inventory for this host
-      {%- else -%}
+    __base_no_root: >-
       this run logs in as root, but base_ssh_root: "no" disables root login; nothing was changed. Log in as an administrator with sudo access
       (ansible_user), or set base_ssh_root: prohibit-password
-      {%- endif %}
-    quiet: true
 
 - name: Install the packages
   holdfast.platform.packages:
