@@ -26,14 +26,14 @@ scenarios:
   postgresql: {minutes: 26}
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
-  rabbitmq: {minutes: 12}
+  rabbitmq: {minutes: 29}
   reboot: {minutes: 35, mirror: *full}
   redis: {minutes: 10}
   rotation: {minutes: 34}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {minutes: 33, mirror: *full}
   site_faults: {minutes: 26, mirror: *full}
-  smoke: {minutes: 14}
+  smoke: {minutes: 23}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
 
