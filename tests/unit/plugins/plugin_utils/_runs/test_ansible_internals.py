@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +17,6 @@ from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultSecret
-from ansible.playbook.play import Play
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible.utils.context_objects import CLIArgs
@@ -87,14 +88,24 @@ def test_connection_variable_names_come_from_the_plugin() -> None:
     assert "ansible_ssh_args" in internals.connection_variable_names(connection_loader.get("ssh", PlayContext()))
 
 
-def test_role_names_lead_from_a_task_to_the_outermost_role(tmp_path: Path, loader: DataLoader) -> None:
+def test_role_names_lead_from_a_task_to_the_outermost_role(tmp_path: Path) -> None:
     for role, task in (("outer", "import_role: {name: inner}"), ("inner", "ping:")):
         (tmp_path / f"roles/{role}/tasks").mkdir(parents=True)
         (tmp_path / f"roles/{role}/tasks/main.yml").write_text(f"- {task}\n")
-    loader.set_basedir(str(tmp_path))
-    play = Play.load({"hosts": "all", "roles": ["outer"]}, variable_manager=VariableManager(loader), loader=loader)
-    (ping,) = (task for block in play.compile() for task in block.get_tasks() if task.action == "ping")
-    assert list(dict.fromkeys(internals.role_names(ping))) == ["inner", "outer"]
+    # Loading a play needs Ansible's collection loader, which cannot be installed in the test process.
+    script = f"""
+from ansible.plugins.loader import init_plugin_loader
+init_plugin_loader([{str(ROOT / "collections")!r}])
+from ansible.parsing.dataloader import DataLoader
+from ansible.playbook.play import Play
+from ansible.vars.manager import VariableManager
+from {internals.__name__} import role_names
+loader = DataLoader()
+play = Play.load(dict(hosts="all", roles=["outer"]), variable_manager=VariableManager(loader), loader=loader)
+(ping,) = (task for block in play.compile() for task in block.get_tasks() if task.action == "ping")
+print(*dict.fromkeys(role_names(ping)))
+"""
+    assert subprocess.check_output([sys.executable, "-c", script], cwd=tmp_path, text=True) == "inner outer\n"
 
 
 @pytest.mark.parametrize("version", ["2.18.9", "2.99.0.dev0", "3.0.0"])
