@@ -14,7 +14,7 @@ import pytest
 
 PLUGINS = Path(__file__).parents[3] / "plugins"
 INTERNALS = PLUGINS / "plugin_utils/_runs/ansible_internals.py"
-#: What Ansible's developer guide tells action plugins and modules to use, and the methods of named tuples.
+#: What Ansible's developer guide documents for action plugins and modules, and the methods of named tuples.
 DOCUMENTED = {
     "_task",
     "_connection",
