@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
@@ -18,6 +19,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 #: Properties that list the units which start a unit.
 STARTERS = ("WantedBy", "RequiredBy", "TriggeredBy", "UpheldBy")
 EFFECT_PRIORITY = {"none": 0, "reload": 1, "restart": 2}
+#: The module options that describe an HTTP endpoint. They are the first fields of `Ready`.
+ENDPOINT: dict[str, Any] = {
+    "url": {"type": "str", "required": True},
+    "ca": {"type": "path"},
+    "certificate": {"type": "path"},
+    "key": {"type": "path", "no_log": False},
+}
 
 
 @dataclass(frozen=True)
@@ -68,7 +76,7 @@ class Ready:
     ca: str | None = None
     certificate: str | None = None
     key: str | None = None
-    statuses: tuple[int, ...] = (200,)
+    statuses: Sequence[int] = (200,)
     user: str | None = None
     password: str | None = None
 
@@ -176,8 +184,8 @@ def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[
 
 def apply_step(step: Step, timeout: float) -> None:
     """Apply one step. Raises Failed with the unit's last log lines."""
-    verb = ["reload-or-restart"] if step.verb == "reload" else [step.verb]
-    result = run(["systemctl", *verb, "--", step.unit], timeout=timeout, check=False)
+    verb = "reload-or-restart" if step.verb == "reload" else step.verb
+    result = run(["systemctl", verb, "--", step.unit], timeout=timeout, check=False)
     if result.status and step.verb in ("restart", "reload") and read_units([step.unit])[0].load == "not-found":
         # The bundle removed the unit, so stop its remaining processes.
         result = run(["systemctl", "stop", "--", step.unit], timeout=timeout, check=False)

@@ -12,7 +12,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
+from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store
+from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
     guard,
     guard_spec,
@@ -33,10 +34,7 @@ ARGUMENTS: dict[str, Any] = {
     "ready": {
         "type": "dict",
         "options": {
-            "url": {"type": "str", "required": True},
-            "ca": {"type": "path"},
-            "certificate": {"type": "path"},
-            "key": {"type": "path", "no_log": False},
+            **member.ENDPOINT,
             "statuses": {"type": "list", "elements": "int", "default": [200]},
             "user": {"type": "str"},
             "password": {"type": "str", "no_log": True},
@@ -51,7 +49,7 @@ ARGUMENTS: dict[str, Any] = {
 
 def wait(params: Mapping[str, Any]) -> None:
     """Wait until the member is ready. On timeout, raises Failed with the units' last log lines."""
-    ready = member.Ready(**{**params["ready"], "statuses": tuple(params["ready"]["statuses"])})
+    ready = member.Ready(**params["ready"])
     reason = until(lambda: member.probe(ready), params["timeout"])
     if reason:
         logs = "\n".join(last_log_lines(unit) for unit in params["units"])
@@ -135,13 +133,13 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
         else:
             successor = apply_guarded(params, steps, services)
             steps = [*enabled, *steps]
-            engine.carried_out(params["bundles"], params["effects"])
+            store.carried_out(params["bundles"], params["effects"])
         for unit in units if params["state"] == "started" else ():
             if unit.lacks_autostart:
                 module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
     except guard.Refused as refusal:
         refusals.fail(module, params["service"], refusal)
-    except (Failed, engine.Refused) as error:
+    except (Failed, Refused) as error:
         module.fail_json(msg=str(error))
     module.exit_json(
         changed=bool(steps),

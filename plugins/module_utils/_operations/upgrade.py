@@ -22,6 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
 from ansible_collections.holdfast.platform.plugins.module_utils._host import packages
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._operations.member import predict
 
 ARGUMENTS: dict[str, Any] = {
     "service": {"type": "str", "required": True},
@@ -84,8 +85,8 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
         else:
             pending = read(params, services, check=module.check_mode)
             changed = bool(pending.packages or pending.units)
-            if changed and module.check_mode and options:
-                refusals.predict(module, options, services.adapter(options), services.lock(options))
+            if changed and module.check_mode:
+                predict(module, options, services)
             extra["successor"] = upgrade_guarded(params, pending, services) if changed and not module.check_mode else ""
     except guard.Refused as refusal:
         refusals.fail(module, params["service"], refusal)

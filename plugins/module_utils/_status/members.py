@@ -15,15 +15,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
 
-_ENDPOINT: dict[str, Any] = {
-    "type": "dict",
-    "options": {
-        "url": {"type": "str", "required": True},
-        "ca": {"type": "path"},
-        "certificate": {"type": "path"},
-        "key": {"type": "path", "no_log": False},
-    },
-}
 #: The members of a host, as the action plugins describe them to their modules.
 OPTION: dict[str, Any] = {
     "type": "list",
@@ -33,8 +24,8 @@ OPTION: dict[str, Any] = {
         "service": {"type": "str", "required": True},
         "units": {"type": "list", "elements": "str", "default": []},
         "optional": {"type": "bool", "default": False},
-        "probe": _ENDPOINT,
-        "leader": _ENDPOINT,
+        "probe": {"type": "dict", "options": member.ENDPOINT},
+        "leader": {"type": "dict", "options": member.ENDPOINT},
         "guard": guard_spec.OPTION,
     },
 }
