@@ -129,6 +129,7 @@ round_trips:
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.requests import Task, converge
 from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -154,7 +155,7 @@ def main() -> None:
     try:
         task = Task.of(module.params["directory"], module.params["payload"])
         result = converge(task, check=module.check_mode)
-    except Failed as error:
+    except (Failed, Refused) as error:
         module.fail_json(msg=str(error))
     except OSError as error:
         module.fail_json(msg=f"{error.filename}: {error.strerror}")

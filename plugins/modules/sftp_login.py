@@ -95,13 +95,12 @@ def main() -> None:
     )
     problems = []
     try:
-        for params in module.params["logins"]:
-            login = sftp_login.Login.of(params)
+        for login in module.params["logins"]:
             refusal = sftp_login.log_in(login)
             if module.params["state"] == "accepted" and refusal:
-                problems.append(f"{login.name}: {refusal}")
+                problems.append(f"{login['name']}: {refusal}")
             elif module.params["state"] == "refused" and not refusal:
-                problems.append(f"{login.name}: the old key is still accepted")
+                problems.append(f"{login['name']}: the old key is still accepted")
     except Failed as failure:
         module.fail_json(msg=str(failure))
     if problems:

@@ -29,6 +29,7 @@ from pathlib import Path
 from typing import IO, Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
+from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 ROOT = Path("/opt/holdfast/artifacts")
@@ -86,14 +87,6 @@ class Step:
     @property
     def changed(self) -> bool:
         return bool(self.fetch or self.before != self.target.name or self.link or self.unlink)
-
-
-def _ensure_directory(directory: Path) -> None:
-    """Create a world-traversable directory regardless of root's umask, because not all binaries run as root."""
-    for path in reversed([directory, *directory.parents]):
-        if not path.exists():
-            path.mkdir(exist_ok=True)
-            path.chmod(0o755)
 
 
 class Host:
@@ -222,7 +215,7 @@ class Host:
 
     @contextmanager
     def _locked(self) -> Iterator[None]:
-        _ensure_directory(self.root)
+        directories.make_public(self.root)  # not all binaries run as root
         with (self.root / ".lock").open("w") as handle:
             fcntl.flock(handle, fcntl.LOCK_EX)
             yield
@@ -234,7 +227,7 @@ class Host:
 
     def _download(self, step: Step) -> None:
         artifact_dir = step.target.parent
-        _ensure_directory(artifact_dir)
+        directories.make_public(artifact_dir)
         for leftover in artifact_dir.glob(".new-*"):
             shutil.rmtree(leftover)  # left behind by a killed run
         staging = Path(tempfile.mkdtemp(dir=artifact_dir, prefix=".new-"))

@@ -10,14 +10,13 @@ MAC"). Adding or removing a passphrase therefore rewrites no data and does not c
 from __future__ import annotations
 
 import json
-import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import BackupError, Settings
+from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
 
 # Maximum number of keys with the same passphrase: concurrent runs can add duplicates.
 _MAX_DUPLICATES = 5
@@ -55,8 +54,8 @@ def ensure(settings: Settings, repository: str, wanted: Passphrases, *, check: b
     if check:
         return bool(missing or obsolete)
     for passphrase in missing:
-        with _opened_with(settings, working) as access, _file(passphrase) as new:
-            _run_restic(access, repository, "key", "add", "--new-password-file", new)
+        with _opened_with(settings, working) as access, _opened_with(settings, passphrase) as new:
+            _run_restic(access, repository, "key", "add", "--new-password-file", new.password_file)
     for passphrase in obsolete:
         for _ in range(_MAX_DUPLICATES):
             with _opened_with(settings, passphrase) as old, _opened_with(settings, working) as access:
@@ -92,15 +91,6 @@ def _run_restic(settings: Settings, repository: str, *arguments: str) -> str:
 
 @contextmanager
 def _opened_with(settings: Settings, passphrase: str) -> Iterator[Settings]:
-    with _file(passphrase) as name:
-        yield replace(settings, password_file=name)
-
-
-@contextmanager
-def _file(passphrase: str) -> Iterator[str]:
-    """Yield the path of a temporary root-only file that contains a passphrase."""
-    with tempfile.TemporaryDirectory(prefix="holdfast-restic-") as directory:
-        file = Path(directory, "passphrase")
-        file.touch(mode=0o600)
-        file.write_text(f"{passphrase}\n", encoding="utf-8")
-        yield str(file)
+    """Yield the settings with a temporary root-only file that contains the passphrase."""
+    with directories.private_files({"passphrase": f"{passphrase}\n"}) as files:
+        yield replace(settings, password_file=str(files["passphrase"]))

@@ -6,12 +6,10 @@
 from __future__ import annotations
 
 import re
-import tempfile
 from collections.abc import Mapping
-from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 
 OPTIONS = {
@@ -28,54 +26,34 @@ OPTIONS = {
 _REFUSED = re.compile(r"Permission denied \(|Host key verification failed")
 
 
-@dataclass(frozen=True)
-class Login:
-    """An SFTP login. key: the private key. known_hosts: lines with the server's permitted host keys."""
+def log_in(login: Mapping[str, Any]) -> str:
+    """Open and close an SFTP session. Returns why either side rejected it, or an empty string. Raises Failed.
 
-    name: str
-    address: str
-    port: int
-    user: str
-    key: str = field(repr=False)
-    known_hosts: tuple[str, ...] = ()
-
-    @classmethod
-    def of(cls, params: Mapping[str, Any]) -> Login:
-        """Create a login from a module argument."""
-        return cls(**{**params, "known_hosts": tuple(params["known_hosts"])})
-
-
-def log_in(login: Login) -> str:
-    """Open and close an SFTP session. Returns why either side rejected it, or an empty string. Raises Failed."""
-    with tempfile.TemporaryDirectory(prefix="holdfast-sftp-") as directory:
-        files = {"key": login.key.rstrip("\n"), "known_hosts": "\n".join(login.known_hosts)}
-        for name, text in files.items():
-            file = Path(directory, name)
-            file.touch(mode=0o600)
-            file.write_text(f"{text}\n", encoding="utf-8")
+    login: matches OPTIONS. Its `key` is the private key, and `known_hosts` has the server's permitted host keys.
+    """
+    texts = {"key": login["key"].rstrip("\n") + "\n", "known_hosts": "\n".join(login["known_hosts"]) + "\n"}
+    with directories.private_files(texts) as files:
         options = {
             "BatchMode": "yes",
             "IdentitiesOnly": "yes",
-            "IdentityFile": f"{directory}/key",
-            "UserKnownHostsFile": f"{directory}/known_hosts",
+            "IdentityFile": str(files["key"]),
+            "UserKnownHostsFile": str(files["known_hosts"]),
             "GlobalKnownHostsFile": "/dev/null",
             "StrictHostKeyChecking": "yes",
             "UpdateHostKeys": "no",
             "ConnectTimeout": "10",
         }
         argv = ["ssh", "-F", "none", *(part for item in options.items() for part in ("-o", "=".join(item)))]
-        target = ["-p", str(login.port), "-l", login.user, login.address]
-        return parse_result(login, run([*argv, *target, "-s", "sftp"], check=False, timeout=60))
+        target = ["-p", str(login["port"]), "-l", login["user"], login["address"]]
+        return parse_result(login["name"], run([*argv, *target, "-s", "sftp"], check=False, timeout=60))
 
 
-def parse_result(login: Login, done: CommandResult) -> str:
+def parse_result(name: str, done: CommandResult) -> str:
     """Return an empty string if ssh succeeded, or the reason for a rejection. Raises Failed for any other error."""
     if done.status == 0:
         return ""
     lines = [line.strip() for line in done.err.splitlines() if line.strip()]
     rejection = next((line for line in lines if _REFUSED.search(line)), "")
     if not rejection:
-        raise Failed(
-            f"{login.name}: ssh exited with status {done.status}, output: {' '.join(lines)[-300:] or 'nothing'}"
-        )
+        raise Failed(f"{name}: ssh exited with status {done.status}, output: {' '.join(lines)[-300:] or 'nothing'}")
     return rejection

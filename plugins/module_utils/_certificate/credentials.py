@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import contextlib
-import fcntl
 import grp
 import json
 import os
@@ -14,14 +12,14 @@ import pwd
 import re
 import stat
 import string
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks, Services
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import read_units
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from ansible_collections.holdfast.platform.plugins.module_utils._host import directories, durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.login import ApiKeys, Login, Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
@@ -56,12 +54,11 @@ class Credential:
     hooks: Hooks = field(default_factory=Hooks, repr=False)
 
     @property
-    def data(self) -> bytes:
+    def text(self) -> str:
         """The contents of the file."""
         values = {"user": self.user, "password": self.password} if self.api_key is None else self.key
-        return (string.Template(self.content).substitute(values) if self.content else json.dumps(values)).encode() + (
-            b"" if self.content.endswith("\n") else b"\n"
-        )
+        text = string.Template(self.content).substitute(values) if self.content else json.dumps(values)
+        return text if self.content.endswith("\n") else f"{text}\n"
 
 
 _OPTIONAL_STRING = {"type": "str", "default": ""}
@@ -136,18 +133,8 @@ def parse(entries: Sequence[Mapping[str, Any]], services: Services) -> list[Cred
                 raise Failed(f"{where}.content: must contain $encoded; an API key is stored only in its file")
         if login and login["kind"] not in hooks.logins:
             raise Failed(f"{where}.login.kind: '{login['kind']}' is unknown; set `hooks` in its descriptor")
-        credentials.append(
-            Credential(
-                **{
-                    key: entry[key]
-                    for key in ("secret", "user", "password", "owner", "content", "unit", "effect", "api_key")
-                },
-                path=path,
-                group=entry["group"] or entry["owner"],
-                login=Login.of(login) if login else None,
-                hooks=hooks,
-            )
-        )
+        parsed = {"path": path, "group": entry["group"] or entry["owner"], "login": Login.of(login) if login else None}
+        credentials.append(Credential(**{**entry, **parsed}, hooks=hooks))
     return credentials
 
 
@@ -157,23 +144,11 @@ def ensure_present(credentials: Sequence[Credential], *, check: bool) -> tuple[b
     Returns whether anything changed, and the credentials whose files changed. Raises Failed; a failure to get one API
     key does not prevent the other files from being written.
     """
-    with _lock(check=check):
-        return _ensure_present(credentials, check=check)
-
-
-@contextlib.contextmanager
-def _lock(*, check: bool) -> Iterator[None]:
-    """Lock out a concurrent run, which would mistake our new keys for old ones. Process exit releases the lock."""
     if check:
-        yield
-        return
+        return _ensure_present(credentials, check=True)
     PENDING.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
-    descriptor = os.open(PENDING.parent, os.O_RDONLY)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield
-    finally:
-        os.close(descriptor)
+    with directories.locked(PENDING.parent):  # a concurrent run would mistake our new keys for old ones
+        return _ensure_present(credentials, check=False)
 
 
 def _ensure_present(credentials: Sequence[Credential], *, check: bool) -> tuple[bool, list[Credential]]:
@@ -223,7 +198,8 @@ def write(credentials: Sequence[Credential], *, check: bool) -> list[Credential]
                 continue
             if not check:
                 _record_pending(credential)
-                _replace(credential, uid, gid)
+                credential.path.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
+                durable.write(credential.path, credential.text, 0o600, (uid, gid))
         except OSError as error:
             raise Failed(f"{credential.path}: cannot be written: {error.strerror}; the file is unchanged") from error
         changed.append(credential)
@@ -244,26 +220,9 @@ def _is_up_to_date(credential: Credential, uid: int, gid: int) -> bool:
         with credential.path.open("rb") as file:
             status = os.fstat(file.fileno())
             mode = stat.S_IMODE(status.st_mode)
-            return (mode, status.st_uid, status.st_gid, file.read()) == (0o600, uid, gid, credential.data)
+            return (mode, status.st_uid, status.st_gid, file.read()) == (0o600, uid, gid, credential.text.encode())
     except FileNotFoundError:
         return False
-
-
-def _replace(credential: Credential, uid: int, gid: int) -> None:
-    credential.path.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
-    new = credential.path.with_name(f".{credential.path.name}.new")
-    new.unlink(missing_ok=True)
-    descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    try:
-        with os.fdopen(descriptor, "wb") as file:
-            os.fchown(file.fileno(), uid, gid)
-            file.write(credential.data)
-            file.flush()
-            os.fsync(file.fileno())
-        new.replace(credential.path)
-    except OSError:
-        new.unlink(missing_ok=True)
-        raise
 
 
 def missing_units(credentials: Sequence[Credential]) -> list[str]:
@@ -315,34 +274,27 @@ def check_accepted(credential: Credential) -> str:
             return f"{credential.path} has no API key: deploy the site"
         login = replace(credential.login, kind=f"{credential.login.kind}_key")
         credential = replace(credential, user=key["id"], password=key["encoded"], login=login)
-    results = [(*_try_login(credential, login, host), host) for login, host in _servers(credential)]
-    if any(status == "in" for status, _, _ in results):
-        results = [result for result in results if result[0] == "refused"]
-    return "; ".join(dict.fromkeys(result for _, result, _ in results))
+    accepting, refusals, errors = _log_in(credential)
+    return "; ".join(dict.fromkeys(refusals if accepting else errors))
 
 
 def check_rejected(credential: Credential) -> str:
     """Return why the credential is not confirmed as rejected; empty if every host that responds rejects it."""
-    results = [(*_try_login(credential, login, host), host) for login, host in _servers(credential)]
-    if accepting_hosts := [host for status, _, host in results if status == "in"]:
-        return (
-            f"{', '.join(accepting_hosts)}: {credential.user} still logs in with the old value of {credential.secret}"
-        )
-    if any(status == "refused" for status, _, _ in results):
-        return ""
-    return "; ".join(result for _, result, _ in results)
+    accepting, refusals, errors = _log_in(credential)
+    if accepting:
+        return f"{', '.join(accepting)}: {credential.user} still logs in with the old value of {credential.secret}"
+    return "" if refusals else "; ".join(errors)
 
 
-def _servers(credential: Credential) -> list[tuple[Login, str]]:
-    return [(credential.login, host) for host in credential.login.hosts] if credential.login else []
-
-
-def _try_login(credential: Credential, login: Login, host: str) -> tuple[str, str]:
-    """Log in to one host and return the status ('in', 'refused' or 'unknown') and the error."""
-    try:
-        credential.hooks.logins[login.kind](login, host, credential.user, credential.password)
-    except Refused as refusal:
-        return "refused", str(refusal)
-    except Failed as failure:
-        return "unknown", str(failure)
-    return "in", ""
+def _log_in(credential: Credential) -> tuple[list[str], list[str], list[str]]:
+    """Log in to each host. Return the hosts that accept the login, the refusals, and all errors including those."""
+    if not (login := credential.login):
+        return [], [], []
+    accepting, errors = [], []
+    for host in login.hosts:
+        try:
+            credential.hooks.logins[login.kind](login, host, credential.user, credential.password)
+            accepting.append(host)
+        except Failed as error:
+            errors.append(error)
+    return accepting, [str(error) for error in errors if isinstance(error, Refused)], list(map(str, errors))

@@ -10,18 +10,18 @@ names, so the next call overwrites anything that a killed call left behind.
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import grp
 import os
 import pwd
 import stat
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store as bundle_store
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import Refused, merge_effects
+from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import merge_effects
+from ansible_collections.holdfast.platform.plugins.module_utils._host import directories, durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 # Minimal configuration for `openssl req`: the controller uses only the public key of a CSR.
@@ -94,16 +94,16 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
 
     Returns changed, paths (those that changed or would change) and, for every certificate, `request` (PEM, or None in
     check mode if there is no key to sign it with) and `chain` (PEM or None). Raises Failed before making any change if
-    an owner does not exist.
+    an owner does not exist, and Refused if a transaction holds the bundle lock.
     """
     owners = {slot.name: _owner_ids(slot, check) for slot in task.slots}
     paths: list[str] = []
     if not task.directory.is_dir():
         paths.append(str(task.directory))
         if not check:
-            _make_directory(task.directory)
+            directories.make_public(task.directory)  # the keys have their own permissions
     report: dict[str, Any] = {}
-    with _lock(task.directory, check):
+    with contextlib.nullcontext() if check and not task.directory.is_dir() else directories.locked(task.directory):
         task, deferred = (task, []) if check else _defer(task)
         paths += deferred
         if task.required_effects and not check:
@@ -146,15 +146,11 @@ def _defer(task: Task) -> tuple[Task, list[str]]:
         return task, []
     paths = {slot.name: str(task.directory / f"{slot.name}.crt") for slot in task.slots}
     new = {paths[name]: {"content": task.chains[name], "effects": task.effects} for name in task.deferred}
-    try:
-        with bundle_store.host_lock(store.root, task.bundle):
-            others = {path: entry for path, entry in store.deferred().items() if path not in paths.values()}
-            store.write_deferred({**others, **new})
-    except Refused as error:
-        raise Failed(str(error)) from error
-    return replace(task, chains={name: chain for name, chain in task.chains.items() if name not in task.deferred}), [
-        *new
-    ]
+    with bundle_store.host_lock(store.root, task.bundle):
+        others = {path: entry for path, entry in store.deferred().items() if path not in paths.values()}
+        store.write_deferred({**others, **new})
+    chains = {name: chain for name, chain in task.chains.items() if name not in task.deferred}
+    return replace(task, chains=chains), list(new)
 
 
 def _queue_effects(task: Task) -> None:
@@ -162,14 +158,10 @@ def _queue_effects(task: Task) -> None:
 
     If the bundle was never applied, no unit is running with the old files.
     """
-    root = bundle_store.ROOT
-    store = bundle_store.Store(task.bundle, root)
+    store = bundle_store.Store(task.bundle, bundle_store.ROOT)
     if store.current():
-        try:
-            with bundle_store.host_lock(root, task.bundle):
-                store.write_pending(merge_effects(store.pending(), task.required_effects))
-        except Refused as error:
-            raise Failed(str(error)) from error
+        with bundle_store.host_lock(store.root, task.bundle):
+            store.write_pending(merge_effects(store.pending(), task.required_effects))
 
 
 def _owner_ids(slot: Slot, check: bool) -> tuple[int, int] | None:
@@ -183,28 +175,6 @@ def _owner_ids(slot: Slot, check: bool) -> tuple[int, int] | None:
             f"certificate {slot.name}: the key belongs to {slot.owner}:{slot.group}, but this host has no such user or "
             "group; first install the package that creates them, or correct owner and group in the descriptor"
         ) from error
-
-
-def _make_directory(path: Path) -> None:
-    """Create the directory and its parents, root-owned and world-readable. The keys have their own permissions."""
-    for directory in [*reversed(path.parents), path]:
-        with contextlib.suppress(FileExistsError):
-            directory.mkdir(mode=0o755)
-            directory.chmod(0o755)
-
-
-@contextlib.contextmanager
-def _lock(directory: Path, check: bool) -> Iterator[None]:
-    """Lock the directory against concurrent calls. Process exit releases the lock."""
-    if check and not directory.is_dir():
-        yield
-        return
-    descriptor = os.open(directory, os.O_RDONLY)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield
-    finally:
-        os.close(descriptor)
 
 
 def _request(key: Path) -> str | None:
@@ -222,7 +192,7 @@ def _request(key: Path) -> str | None:
 
 def _make_key(key: Path, owner: tuple[int, int] | None) -> None:
     """Generate a P-256 key. The file has mode 0600 before openssl writes to it."""
-    temporary = _temporary(key)
+    temporary = key.with_name(f".{key.name}.new")
     temporary.unlink(missing_ok=True)
     os.close(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
     run(
@@ -230,7 +200,9 @@ def _make_key(key: Path, owner: tuple[int, int] | None) -> None:
         timeout=60,
     )
     _set_permissions(temporary, owner, 0o600, check=False)
-    _commit_file(temporary, key)
+    _sync(temporary)
+    temporary.replace(key)
+    _sync(key.parent)
 
 
 def _ensure_file(path: Path, text: str, check: bool) -> list[str]:
@@ -238,25 +210,9 @@ def _ensure_file(path: Path, text: str, check: bool) -> list[str]:
     if _is_file(path) and _read(path) == text:
         return [str(path)] if _set_permissions(path, (0, 0), 0o644, check) else []
     if not check:
-        temporary = _temporary(path)
-        temporary.unlink(missing_ok=True)
-        descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o644)
-        with os.fdopen(descriptor, "w") as file:
-            file.write(text)
-        _set_permissions(temporary, (0, 0), 0o644, check=False)
-        _commit_file(temporary, path)
+        durable.write(path, text, 0o644, (0, 0))
+        _sync(path.parent)
     return [str(path)]
-
-
-def _temporary(path: Path) -> Path:
-    return path.with_name(f".{path.name}.new")
-
-
-def _commit_file(temporary: Path, path: Path) -> None:
-    """Rename a complete file into place, syncing the contents before the rename and the directory after it."""
-    _sync(temporary)
-    temporary.replace(path)
-    _sync(path.parent)
 
 
 def _sync(path: Path) -> None:

@@ -11,13 +11,12 @@ from __future__ import annotations
 
 import socket
 import ssl
-import tempfile
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
@@ -72,8 +71,7 @@ def check_accepted(request: TrustCheck, seconds: float = 30, base: Path = BASE) 
         return problems + [
             f"{port.name}: does not accept a certificate from the new CA: {reason}"
             for port in request.ports
-            for reason in [handshake(port, files["probe"])]
-            if reason
+            if (reason := handshake(port, files["probe"]))
         ]
 
     return _retry_check(request, find_problems, seconds)
@@ -91,8 +89,7 @@ def check_served(request: TrustCheck, seconds: float = 30, base: Path = BASE) ->
         return problems + [
             f"{port.name}: {reason}"
             for port in request.ports
-            for reason in [handshake(port, files["current"], request.issuer)]
-            if reason
+            if (reason := handshake(port, files["current"], request.issuer))
         ]
 
     return _retry_check(request, find_problems, seconds)
@@ -168,16 +165,5 @@ def _verifies(options: Sequence[str], chain: Path) -> bool:
 def _retry_check(
     request: TrustCheck, find_problems: Callable[[Mapping[str, Path]], list[str]], seconds: float
 ) -> list[str]:
-    with _temporary_files({**request.probes, "issuer": request.issuer}) as files:
+    with directories.private_files({**request.probes, "issuer": request.issuer}) as files:
         return until(lambda: find_problems(files), seconds, pause=1)
-
-
-@contextmanager
-def _temporary_files(texts: Mapping[str, str]) -> Iterator[dict[str, Path]]:
-    """Write the strings to temporary files for tools that need a path, in a directory that only root can access."""
-    with tempfile.TemporaryDirectory(prefix="holdfast-trust-") as directory:
-        files = {name: Path(directory, f"{name}.pem") for name in texts}
-        for name, file in files.items():
-            file.touch(mode=0o600)
-            file.write_text(texts[name], encoding="utf-8")
-        yield files

@@ -9,18 +9,25 @@ import os
 from pathlib import Path
 
 
-def write(path: Path, text: str, mode: int | None = None) -> None:
+def write(path: Path, text: str, mode: int | None = None, owner: tuple[int, int] | None = None) -> None:
     """Replace a file's content. Raises OSError and leaves the file unchanged on failure.
 
     mode: permissions to set before any content is written. The default follows the umask.
+    owner: the UID and GID to set before any content is written.
     """
     temporary = path.with_name(f".{path.name}.new")
     temporary.unlink(missing_ok=True)  # a leftover from a killed writer, or a planted symlink
     descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if mode is None else mode)
-    with os.fdopen(descriptor, "w", encoding="utf-8") as file:
-        if mode is not None:
-            os.fchmod(descriptor, mode)
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    temporary.replace(path)
+    try:
+        with os.fdopen(descriptor, "w", encoding="utf-8") as file:
+            if owner:
+                os.fchown(descriptor, *owner)
+            if mode is not None:
+                os.fchmod(descriptor, mode)
+            file.write(text)
+            file.flush()
+            os.fsync(file.fileno())
+        temporary.replace(path)
+    except OSError:
+        temporary.unlink(missing_ok=True)
+        raise

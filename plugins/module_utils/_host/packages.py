@@ -9,7 +9,6 @@ import contextlib
 import glob
 import os
 import re
-import tempfile
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
@@ -190,11 +189,7 @@ def prevent_service_starts() -> Iterator[None]:
     allow_services()  # a killed run may have left our policy in place
     if os.path.lexists(POLICY):
         POLICY.replace(_saved_path(POLICY))
-    descriptor, temporary = tempfile.mkstemp(dir=POLICY.parent, prefix=".policy-rc.d-")
-    with os.fdopen(descriptor, "wb") as file:
-        file.write(DENY_POLICY)
-    Path(temporary).chmod(0o755)
-    Path(temporary).replace(POLICY)
+    durable.write(POLICY, DENY_POLICY.decode(), 0o755)
     try:
         yield
     finally:

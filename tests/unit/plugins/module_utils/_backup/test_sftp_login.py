@@ -5,10 +5,10 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.sftp_login import Login, parse_result
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.sftp_login import parse_result
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 
-LOGIN = Login("etcd at backup-a1", "10.77.1.51", 2222, "backup-etcd", "key", ("[10.77.1.51]:2222 ssh-ed25519 AAAA",))
+NAME = "etcd at backup-a1"
 
 
 @pytest.mark.parametrize(
@@ -29,7 +29,7 @@ LOGIN = Login("etcd at backup-a1", "10.77.1.51", 2222, "backup-etcd", "key", ("[
     ],
 )
 def test_judge_extracts_the_refusal_reason_from_ssh_output(status: int, stderr: str, reason: str) -> None:
-    assert parse_result(LOGIN, CommandResult(status, "", stderr)) == reason
+    assert parse_result(NAME, CommandResult(status, "", stderr)) == reason
 
 
 @pytest.mark.parametrize(
@@ -38,4 +38,4 @@ def test_judge_extracts_the_refusal_reason_from_ssh_output(status: int, stderr: 
 )
 def test_ssh_failure_that_is_not_a_login_refusal_raises(stderr: str) -> None:
     with pytest.raises(Failed, match="etcd at backup-a1: ssh exited with status 255, output: "):
-        parse_result(LOGIN, CommandResult(255, "", stderr))
+        parse_result(NAME, CommandResult(255, "", stderr))

@@ -231,10 +231,10 @@ def die(*_: Any, **__: Any) -> None:
     raise KeyboardInterrupt
 
 
-@pytest.mark.parametrize("failing_step", ["_set_permissions", "_sync"])
+@pytest.mark.parametrize("failing_step", [(requests, "_set_permissions"), (os, "fsync")], ids=["permissions", "sync"])
 @pytest.mark.parametrize("chains", [{}, {"etcd": CHAIN + CHAIN}])
 def test_interrupted_call_is_repaired_by_the_next_call(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing_step: str, chains: dict[str, str]
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing_step: tuple[Any, str], chains: dict[str, str]
 ) -> None:
     """Files are replaced atomically: a crash between the write and the rename leaves the old files intact.
 
@@ -245,7 +245,7 @@ def test_interrupted_call_is_repaired_by_the_next_call(
         (tmp_path / "etcd.key").unlink()
     before = {path.name: path.read_bytes() for path in tmp_path.iterdir()}
     with monkeypatch.context() as patch:
-        patch.setattr(requests, failing_step, die)
+        patch.setattr(*failing_step, die)
         with pytest.raises(KeyboardInterrupt):
             call(tmp_path, chains=chains)
     after = {path.name: path.read_bytes() for path in tmp_path.iterdir() if path.suffix != ".new"}
