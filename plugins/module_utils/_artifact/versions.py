@@ -109,7 +109,7 @@ class Host:
             requested = [f"{spec.version}-{offer.key}" for offer in offers]
             if not active or active in requested or spec.name not in hold or not Path(hold[spec.name]).exists():
                 continue
-            binaries = _read_record(self.root / spec.name / active)["programs"]
+            binaries = _recorded_binaries(self.root / spec.name / active)
             installed = {name: metadata["sha256"] for name, metadata in binaries.items()}
             if not installed or installed not in [offer.checksums for offer in offers]:
                 versions[spec.name] = active.rpartition("-")[0]
@@ -135,11 +135,9 @@ class Host:
         offers = wanted.offers.get(self.architecture, [])
         artifact_dir = self.root / wanted.name
         places = [(artifact_dir / f"{wanted.version}-{offer.key}", offer) for offer in offers]
-        local = next(
-            ((version_dir, offer) for version_dir, offer in places if self._is_complete(version_dir, wanted)), None
-        )
-        chosen = local or next(((version_dir, offer) for version_dir, offer in places if offer.sha256), None)
-        if chosen is None:
+        local = [(version_dir, offer) for version_dir, offer in places if self._is_complete(version_dir, wanted)]
+        usable = local or [(version_dir, offer) for version_dir, offer in places if offer.sha256]
+        if not usable:
             available = sorted(
                 name for name, candidates in wanted.offers.items() if any(offer.sha256 for offer in candidates)
             )
@@ -149,14 +147,14 @@ class Host:
                 f"(playbooks/mirror.yml with mirror_architecture={self.architecture}, "
                 f"or `holdfast mirror {wanted.name}`)"
             )
-        target, offer = chosen
+        target, offer = usable[0]
         before = self._active_version(wanted.name)
-        old = _read_record(artifact_dir / before)["programs"] if before else {}
+        old = _recorded_binaries(artifact_dir / before) if before else {}
         return Step(
             wanted=wanted,
             target=target,
             offer=offer,
-            fetch=local is None,
+            fetch=not local,
             before=before,
             link=[name for name in wanted.binaries if not self._is_managed_link(wanted, wanted.directory / name)],
             unlink=[
@@ -185,7 +183,7 @@ class Host:
 
     def _is_complete(self, place: Path, wanted: ArtifactSpec) -> bool:
         """Return whether a version exists and its binaries have the recorded sizes. Checksums would take seconds."""
-        binaries = _read_record(place)["programs"]
+        binaries = _recorded_binaries(place)
         try:
             return set(binaries) == set(wanted.binaries) and all(
                 (place / name).stat().st_size == metadata["size"] for name, metadata in binaries.items()
@@ -291,18 +289,17 @@ def changed_binaries(steps: Sequence[Step]) -> list[str]:
     """Return the active binaries whose contents changed. Call this after the steps have been applied."""
     changed = []
     for step in steps:
-        old = _read_record(step.target.parent / step.before)["programs"] if step.before else {}
-        new = _read_record(step.target)["programs"] or dict.fromkeys(step.wanted.binaries)  # check mode: not known yet
+        old = _recorded_binaries(step.target.parent / step.before) if step.before else {}
+        new = _recorded_binaries(step.target) or dict.fromkeys(step.wanted.binaries)  # check mode: not known yet
         changed += [name for name, metadata in new.items() if metadata is None or metadata != old.get(name)]
     return sorted(changed)
 
 
-def _read_record(place: Path) -> dict[str, Any]:
+def _recorded_binaries(place: Path) -> dict[str, Any]:
     try:
-        record: dict[str, Any] = json.loads((place / RECORD).read_text(encoding="utf-8"))
+        return dict(json.loads((place / RECORD).read_text(encoding="utf-8"))["programs"])
     except (OSError, ValueError):
-        return {"programs": {}}
-    return record
+        return {}
 
 
 def _replace_symlink(link: Path, target: Path) -> None:
@@ -346,14 +343,11 @@ def _unpack(source: IO[bytes], target: Path) -> tuple[dict[str, dict[str, Any]],
             content = archive.extractfile(entry)
             if content is None or "/" in entry.name or entry.name.startswith("."):
                 raise Failed(f"{entry.name}: unexpected entry; the archive may contain only binaries")
-            digest, size = hashlib.sha256(), 0
+            binary = _HashingReader(content)
             with (target / entry.name).open("wb") as output:
-                for block in iter(lambda content=content: content.read(CHUNK), b""):  # type: ignore[misc]
-                    digest.update(block)
-                    size += len(block)
-                    output.write(block)
+                shutil.copyfileobj(binary, output, CHUNK)
             (target / entry.name).chmod(0o755)
-            binaries[entry.name] = {"sha256": digest.hexdigest(), "size": size}
+            binaries[entry.name] = {"sha256": binary.digest.hexdigest(), "size": entry.size}
     while stream.read():
         pass
     return binaries, stream.digest.hexdigest()
