@@ -35,9 +35,9 @@ from . import files, sandbox, watch, wire
 from . import plan as bundle_plan
 from . import store as bundle_store
 from .plan import Refused, State
-from .store import ROOT, Store, carried_out, clear_pending, read_pending
+from .store import ROOT, Store, carried_out
 
-__all__ = ["Refused", "carried_out", "clear_pending", "read_pending", "run", "take_back"]
+__all__ = ["Refused", "carried_out", "run", "take_back"]
 
 ACTIVATE_TIMEOUT = 120
 # Lock timeout for the confirmation and the rollback timer. The transaction that they decide on may still be running.
@@ -150,12 +150,13 @@ class _Transaction:
 
     def _accounts(self, path: str, spec: Mapping[str, Any]) -> dict[str, int | None]:
         ids: dict[str, int | None] = {}
-        for key, number, look_up in (("owner", "uid", _uid), ("group", "gid", _gid)):
+        for key, number, look_up in (("owner", "uid", pwd.getpwnam), ("group", "gid", grp.getgrnam)):
             name = str(spec[key])
-            account_id = int(name) if name.isdigit() else look_up(name)
-            if account_id is None and not self.check:
+            ids[number] = None
+            with contextlib.suppress(KeyError):
+                ids[number] = int(name) if name.isdigit() else look_up(name)[2]  # pw_uid or gr_gid
+            if ids[number] is None and not self.check:
                 raise Refused(f"{path}: {key} {name} does not exist on the host; create it before applying the bundle.")
-            ids[number] = account_id
         return ids
 
     def _rollback_manifest(self) -> bundle_plan.Manifest:
@@ -484,16 +485,7 @@ def _activate(commands: Sequence[Sequence[str]]) -> None:
     for argv in commands:
         bundle_store._step(f"activate {' '.join(argv)}")
         try:
-            result = subprocess.run(
-                list(argv),
-                stdin=subprocess.DEVNULL,
-                stdout=subprocess.PIPE,
-                stderr=subprocess.STDOUT,
-                env={"PATH": sandbox.PATH, "LC_ALL": "C.UTF-8"},
-                cwd="/",
-                timeout=ACTIVATE_TIMEOUT,
-                check=False,
-            )
+            result = sandbox.execute(argv, ACTIVATE_TIMEOUT)
         except (OSError, subprocess.TimeoutExpired) as error:
             raise Refused(f"`{' '.join(argv)}`: {error}") from error
         if result.returncode:
@@ -526,17 +518,3 @@ def _states(manifest: bundle_plan.Manifest) -> dict[str, Any]:
         path: [state.get(key) for key in keys]
         for path, state in {**manifest["directories"], **manifest["files"]}.items()
     }
-
-
-def _uid(name: str) -> int | None:
-    try:
-        return pwd.getpwnam(name).pw_uid
-    except KeyError:
-        return None
-
-
-def _gid(name: str) -> int | None:
-    try:
-        return grp.getgrnam(name).gr_gid
-    except KeyError:
-        return None

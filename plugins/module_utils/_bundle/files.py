@@ -61,12 +61,14 @@ def observe(path: str) -> State:
     return {"type": "other", **owner}
 
 
+def existing_ancestor(path: str) -> Path:
+    """Return the nearest ancestor of a path that is an existing directory."""
+    return next(parent for parent in Path(path).parents if parent.is_dir())
+
+
 def stage_directory(path: str, txid: str) -> Path:
     """Return the staging directory for a path, inside its nearest existing ancestor."""
-    parent = Path(path).parent
-    while not parent.is_dir():
-        parent = parent.parent
-    return parent / f"{STAGE}{txid}"
+    return existing_ancestor(path) / f"{STAGE}{txid}"
 
 
 def staging_directories(steps: list[Step], txid: str) -> list[str]:

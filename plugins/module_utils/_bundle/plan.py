@@ -72,17 +72,12 @@ class Plan:
         return merge_effects(*self.triggers.values())
 
 
-def stronger(one: str, other: str) -> str:
-    """Return the stronger of two effects."""
-    return one if STRENGTH[one] >= STRENGTH[other] else other
-
-
 def merge_effects(*sets: Mapping[str, str]) -> dict[str, str]:
     """Merge {unit: effect} mappings, sorted by unit. Keep each unit's strongest effect, and omit units with none."""
     merged: dict[str, str] = {}
     for effects in sets:
         for unit, effect in effects.items():
-            merged[unit] = stronger(effect, merged.get(unit, "none"))
+            merged[unit] = max(effect, merged.get(unit, "none"), key=STRENGTH.__getitem__)
     return {unit: merged[unit] for unit in sorted(merged) if merged[unit] != "none"}
 
 

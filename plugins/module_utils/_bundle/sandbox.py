@@ -12,6 +12,7 @@ memory and bind-mounted over the original.
 
 from __future__ import annotations
 
+import contextlib
 import ctypes
 import json
 import os
@@ -43,6 +44,20 @@ COPY_LIMIT = 256 * 1024 * 1024
 def find_program(name: str) -> str | None:
     """Return the path of an executable, or None if it is not installed."""
     return shutil.which(name, path=PATH)
+
+
+def execute(argv: Sequence[str], timeout: float, **environment: str) -> subprocess.CompletedProcess[bytes]:
+    """Run a command of the bundle in a clean environment, with stderr in stdout. Raises OSError, TimeoutExpired."""
+    return subprocess.run(
+        list(argv),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        env={"PATH": PATH, "LC_ALL": "C.UTF-8", **environment},
+        cwd="/",
+        timeout=timeout,
+        check=False,
+    )
 
 
 @dataclass(frozen=True)
@@ -118,25 +133,13 @@ def _close_all_but(writer: int) -> None:
         os.dup2(null, standard)
     for descriptor in [int(path.name) for path in Path("/proc/self/fd").iterdir()]:
         if descriptor > 2 and descriptor != writer:
-            try:
+            with contextlib.suppress(OSError):
                 os.close(descriptor)
-            except OSError:
-                continue
 
 
 def _run(argv: Sequence[str]) -> list[dict[str, Any]]:
-    environment = {"PATH": PATH, "LC_ALL": "C.UTF-8", "HOME": "/root"}
     try:
-        result = subprocess.run(
-            list(argv),
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            env=environment,
-            cwd="/",
-            timeout=TIMEOUT,
-            check=False,
-        )
+        result = execute(argv, TIMEOUT, HOME="/root")
     except FileNotFoundError:
         return [{"argv": list(argv), "why": NOT_INSTALLED, "output": ""}]
     except subprocess.TimeoutExpired as timeout_error:
@@ -166,10 +169,7 @@ def enter_private_view(libc: ctypes.CDLL, paths: Sequence[str], scratch: str) ->
 
 def nearest_directory(path: str) -> Path:
     """Return the nearest existing ancestor of a path, with symlinks resolved."""
-    parent = Path(path).parent
-    while not parent.is_dir():
-        parent = parent.parent
-    return parent.resolve()
+    return files.existing_ancestor(path).resolve()
 
 
 def covered_roots(directories: Iterable[Path]) -> list[str]:

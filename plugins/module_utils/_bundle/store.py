@@ -71,10 +71,10 @@ def write_durably(path: Path, text: str, mode: int = 0o600) -> None:
     sync_directory(path.parent)
 
 
-def read_json(path: Path) -> Any:
+def read_json(path: Path) -> dict[str, Any] | None:
     """Return the parsed JSON file, or None if it does not exist. Raises OSError, ValueError."""
     try:
-        return json.loads(path.read_text(encoding="utf-8"))
+        return dict(json.loads(path.read_text(encoding="utf-8")))
     except FileNotFoundError:
         return None
 
@@ -161,28 +161,22 @@ class Store:
 
     def numbers(self) -> list[int]:
         """Return the numbers of the retained generations, oldest first, excluding 0."""
-        try:
-            return sorted(int(path.stem) for path in self.generations.glob("[1-9]*.json"))
-        except FileNotFoundError:
-            return []
+        return sorted(int(path.stem) for path in self.generations.glob("[1-9]*.json"))
 
     def generation(self, number: int) -> dict[str, Any] | None:
         """Return the record of a generation, or None for 0 or a generation that is not retained."""
-        record: dict[str, Any] | None = read_json(self.generations / f"{number}.json") if number else None
-        return record
+        return read_json(self.generations / f"{number}.json") if number else None
 
     def originals(self) -> dict[str, Any] | None:
         """Return the record of generation 0, the original files that the bundle replaced, or None if there are none."""
-        record: dict[str, Any] | None = read_json(self.generations / "0.json")
-        return record
+        return read_json(self.generations / "0.json")
 
     def write_generation(self, number: int, record: dict[str, Any]) -> None:
         write_durably(self.generations / f"{number}.json", json.dumps(record, sort_keys=True))
 
     # -- journal, pending effects and outcome ------------------------------------------------------------------------
     def journal(self) -> dict[str, Any] | None:
-        journal: dict[str, Any] | None = read_json(self.directory / "journal.json")
-        return journal
+        return read_json(self.directory / "journal.json")
 
     def write_journal(self, journal: dict[str, Any]) -> None:
         write_durably(self.directory / "journal.json", json.dumps(journal))
@@ -279,29 +273,12 @@ def owned_by_others(root: Path, name: str) -> dict[str, dict[str, Any]]:
     return owned
 
 
-def read_pending(name: str, root: Path = ROOT) -> dict[str, str]:
-    """Return the {unit: reload|restart} effects of bundle `name` that have not been performed yet."""
-    return Store(name, root).pending()
-
-
-def carried_out(names: Iterable[str], units: Iterable[str]) -> None:
-    """Clear the pending effects of the bundles for these units. Raises Refused as `clear_pending` does."""
-    for name, unit in itertools.product(names, list(units)):
-        clear_pending(name, unit)
-
-
-def clear_pending(name: str, unit: str, done: str = "restart", root: Path = ROOT) -> bool:
-    """Clear a unit's pending effect, and return whether anything was cleared. A reload does not clear a restart.
-
-    Raises Refused if a transaction holds the host lock.
-    """
-    if not (root / name / "pending.json").exists():
-        return False
-    with host_lock(root, name):
-        store = Store(name, root)
-        pending = store.pending()
-        if unit not in pending or (pending[unit] == "restart" and done != "restart"):
-            return False
-        del pending[unit]
-        store.write_pending(pending)
-        return True
+def carried_out(names: Iterable[str], units: Iterable[str], root: Path = ROOT) -> None:
+    """Clear the pending effects of the bundles for these units. Raises Refused if a transaction holds the host lock."""
+    for name, unit in itertools.product(names, units):
+        if (root / name / "pending.json").exists():
+            with host_lock(root, name):
+                store = Store(name, root)
+                pending = store.pending()
+                if pending.pop(unit, None):
+                    store.write_pending(pending)

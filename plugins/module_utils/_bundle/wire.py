@@ -91,12 +91,10 @@ def hash_file(path: Path) -> tuple[str, int]:
     digest = hashlib.sha256()
     size = 0
     with os.fdopen(os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_CLOEXEC), "rb") as stream:
-        while True:
-            chunk = stream.read(CHUNK)
-            if not chunk:
-                return digest.hexdigest(), size
+        while chunk := stream.read(CHUNK):
             digest.update(chunk)
             size += len(chunk)
+    return digest.hexdigest(), size
 
 
 def _header(request: Mapping[str, Any], contents: Iterable[Content]) -> bytes:

@@ -39,7 +39,8 @@ def test_new_bundle_has_no_state(tmp_path: Path) -> None:
         0, [], None, None, {}, {}
     )  # fmt: skip
     assert store.owned_by_others(new.root, "new") == {}
-    assert store.clear_pending("new", "x.service", root=new.root) is False
+    store.carried_out(["new"], ["x.service"], new.root)
+    assert not new.root.exists()
 
 
 def test_garbage_collection_keeps_recent_and_current_generations(bundle_store: store.Store) -> None:
@@ -75,21 +76,21 @@ def test_corrupt_content_is_not_stored(bundle_store: store.Store) -> None:
 
 
 @pytest.mark.parametrize(
-    ("pending", "done", "remaining"),
+    ("pending", "units", "remaining"),
     [
-        ({"a": "restart"}, ("a", "restart"), {}),
-        ({"a": "restart"}, ("a", "reload"), {"a": "restart"}),
-        ({"a": "reload"}, ("a", "reload"), {}),
-        ({"a": "reload", "b": "restart"}, ("a", "restart"), {"b": "restart"}),
-        ({"a": "reload"}, ("b", "restart"), {"a": "reload"}),
+        ({"a": "restart"}, ["a"], {}),
+        ({"a": "reload"}, ["a"], {}),
+        ({"a": "reload", "b": "restart"}, ["a"], {"b": "restart"}),
+        ({"a": "reload", "b": "restart"}, ["a", "b"], {}),
+        ({"a": "reload"}, ["b"], {"a": "reload"}),
     ],
 )
-def test_pending_effect_is_cleared_by_an_equal_or_stronger_effect(
-    bundle_store: store.Store, pending: dict[str, str], done: tuple[str, str], remaining: dict[str, str]
+def test_only_the_effects_that_were_carried_out_are_cleared(
+    bundle_store: store.Store, pending: dict[str, str], units: list[str], remaining: dict[str, str]
 ) -> None:
     bundle_store.write_pending(pending)
-    assert store.clear_pending("one", *done, bundle_store.root) is (pending != remaining)
-    assert store.read_pending("one", bundle_store.root) == remaining
+    store.carried_out(["one"], units, bundle_store.root)
+    assert bundle_store.pending() == remaining
 
 
 def test_owned_by_others_lists_current_and_in_progress_paths(bundle_store: store.Store) -> None:

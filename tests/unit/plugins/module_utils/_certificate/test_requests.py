@@ -182,9 +182,9 @@ def test_effects_are_recorded_as_pending_in_the_bundle(
     call(directory, chains={"etcd": CHAIN})
     payload = {"bundle": "etcd", "effects": {"a.service": "reload", "b.service": "restart"}, **payload}
     call(directory, check=True, **payload)
-    assert bundle_store.read_pending("etcd", bundles) == {"other.service": "restart"}
+    assert bundle_store.Store("etcd", bundles).pending() == {"other.service": "restart"}
     call(directory, **payload)
-    assert bundle_store.read_pending("etcd", bundles) == {"other.service": "restart", **pending}
+    assert bundle_store.Store("etcd", bundles).pending() == {"other.service": "restart", **pending}
     assert not (bundles / "never-applied").exists()
 
 
@@ -195,7 +195,7 @@ def test_effects_are_recorded_before_a_file_changes(
     monkeypatch.setattr(requests, "_ensure_file", die)
     with pytest.raises(KeyboardInterrupt):
         call(tmp_path / "pki", chains={"etcd": CHAIN + CHAIN}, bundle="etcd", effects={"a.service": "reload"})
-    assert bundle_store.read_pending("etcd", bundles)["a.service"] == "reload"
+    assert bundle_store.Store("etcd", bundles).pending()["a.service"] == "reload"
 
 
 @pytest.mark.parametrize("reverted", [False, True])
@@ -207,7 +207,7 @@ def test_deferred_chain_is_installed_by_the_bundle_unless_reverted(
     call(directory, chains={"etcd": CHAIN})
     assert call(directory, chains={"etcd": renamed}, deferred=["etcd"], **options)["changed"]
     assert (directory / "etcd.crt").read_text() == CHAIN
-    assert "a.service" not in bundle_store.read_pending("etcd", bundles)
+    assert "a.service" not in bundle_store.Store("etcd", bundles).pending()
     if reverted:
         assert not call(directory, **options)["changed"]
     manifest = {"files": {}, "directories": {}, "validate": [], "keep": 5}
@@ -216,7 +216,7 @@ def test_deferred_chain_is_installed_by_the_bundle_unless_reverted(
     )
     assert (directory / "etcd.crt").read_text() == (CHAIN if reverted else renamed)
     assert file_modes(directory) == {"ca.crt": "0o644", "etcd.crt": "0o644", "etcd.key": "0o600"}
-    assert result["effects"] == bundle_store.read_pending("etcd", bundles)
+    assert result["effects"] == bundle_store.Store("etcd", bundles).pending()
     assert ("a.service" in result["effects"]) != reverted
     assert bundle_store.Store("etcd", bundles).deferred() == {}
 
