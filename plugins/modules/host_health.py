@@ -150,9 +150,7 @@ def main() -> None:
     except Failed as error:
         problems.append(str(error))
     problems += checks.evaluate_settings(params["settings"], checks.read_setting)
-    for entry in params["checks"]:
-        check = checks.Check(tuple(entry["argv"]), entry["expect"], entry["failure_message"])
-        problems += filter(None, [checks.evaluate_check(check, checks.run_check(check))])
+    problems += filter(None, (checks.run_check(**entry) for entry in params["checks"]))
     for path in sorted(Path(params["certificates"]).glob("*/*.crt")) if params["certificates"] else []:
         if path.name != "ca.crt":
             dates = run(["openssl", "x509", "-in", str(path), "-noout", "-dates"], check=False)

@@ -9,30 +9,21 @@ import itertools
 import re
 import ssl
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 
 
-@dataclass(frozen=True)
-class Check:
-    """A command, and a regular expression that a line of its output must match."""
-
-    argv: tuple[str, ...]
-    expect: str
-    failure_message: str
-
-
-def evaluate_check(check: Check, done: CommandResult | str) -> str:
-    """Return a check's failure message, or "" if it passed. `done` is an error string if the command could not run."""
-    if isinstance(done, str):
-        return f"{check.failure_message}: {done}"
-    if done.status == 0 and re.search(check.expect, done.out, re.MULTILINE):
+def run_check(argv: Sequence[str], expect: str, failure_message: str) -> str:
+    """Run a command. Return "" if a line of its output matches the regular expression, or else the failure message."""
+    try:
+        done = run(argv, timeout=30, check=False)
+    except Failed as error:
+        return f"{failure_message}: {error}"
+    if done.status == 0 and re.search(expect, done.out, re.MULTILINE):
         return ""
     output = " ".join((done.err if done.status else done.out).split())[:300]
-    command = " ".join(check.argv)
-    return f"{check.failure_message} (`{command}` exited with {done.status} and printed: {output or 'nothing'})"
+    return f"{failure_message} (`{' '.join(argv)}` exited with {done.status} and printed: {output or 'nothing'})"
 
 
 def evaluate_units(names: Sequence[str], states: str, failed: str, *, any_unit: bool = False) -> list[str]:
@@ -84,11 +75,3 @@ def read_setting(key: str) -> str | None:
         return " ".join(sorted({file.read_text(encoding="utf-8").strip() for file in files})) or None
     except OSError:
         return None
-
-
-def run_check(check: Check) -> CommandResult | str:
-    """Run a check's command. Returns an error string if the command cannot be run."""
-    try:
-        return run(check.argv, timeout=30, check=False)
-    except Failed as error:
-        return str(error)

@@ -19,6 +19,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
+#: The directory of the generations.
 HOME = Path("/etc/ssh/holdfast")
 SSHD = "/usr/sbin/sshd"
 #: The keys, the generations and the sshd configuration files. See `result_cache`.
@@ -68,58 +69,55 @@ def obsolete_keys(present: Collection[str], listed: Collection[str]) -> list[str
     return sorted(set(present) - set(listed))
 
 
-class HostKeys:
-    """The keys of this host. home: the directory of the generations. program: the path of sshd."""
+def read_settings() -> dict[str, list[str]]:
+    """Return all values of each sshd keyword (sshd -T), or an empty dict if sshd is not installed."""
+    if not Path(SSHD).exists():
+        return {}
+    result = run([SSHD, "-T"], check=False)
+    if result.status:
+        if "privilege separation directory" in result.err:  # with socket activation, until the next connection
+            Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)
+        result = run([SSHD, "-T"])
+    settings: dict[str, list[str]] = {}
+    for line in result.out.splitlines():
+        keyword, _, value = line.partition(" ")
+        settings.setdefault(keyword.lower(), []).append(value)  # newer versions print mixed case
+    return settings
 
-    def __init__(self, home: Path = HOME, program: str = SSHD):
-        self.home, self.program = home, program
 
-    def settings(self) -> dict[str, list[str]]:
-        """Return all values of each sshd keyword (sshd -T), or an empty dict if sshd is not installed."""
-        if not Path(self.program).exists():
-            return {}
-        result = run([self.program, "-T"], check=False)
-        if result.status:
-            if "privilege separation directory" in result.err:  # with socket activation, until the next connection
-                Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)
-            result = run([self.program, "-T"])
-        settings: dict[str, list[str]] = {}
-        for line in result.out.splitlines():
-            keyword, _, value = line.partition(" ")
-            settings.setdefault(keyword.lower(), []).append(value)  # newer versions print mixed case
-        return settings
+def generation_files() -> dict[str, list[str]]:
+    """Return the key files of each generation that has a directory."""
+    if not HOME.is_dir():
+        return {}
+    return {
+        directory.name: [str(file) for file in sorted(directory.glob("ssh_host_*_key"))]
+        for directory in sorted(HOME.iterdir())
+        if not directory.name.startswith(".")
+    }
 
-    def generation_files(self) -> dict[str, list[str]]:
-        """Return the key files of each generation that has a directory."""
-        if not self.home.is_dir():
-            return {}
-        return {
-            directory.name: [str(file) for file in sorted(directory.glob("ssh_host_*_key"))]
-            for directory in sorted(self.home.iterdir())
-            if not directory.name.startswith(".")
-        }
 
-    def make(self, name: str, types: Sequence[str]) -> None:
-        """Generate all keys of a generation atomically. Raises Failed."""
-        self.home.mkdir(mode=0o755, exist_ok=True)
-        with tempfile.TemporaryDirectory(prefix=".", dir=self.home) as temporary:
-            staged = Path(temporary, name)
-            staged.mkdir(mode=0o755)
-            for kind in types:
-                run(["ssh-keygen", "-q", "-t", kind, "-N", "", "-C", "", "-f", str(staged / f"ssh_host_{kind}_key")])
-            staged.rename(self.home / name)
+def make_generation(name: str, types: Sequence[str]) -> None:
+    """Generate all keys of a generation atomically. Raises Failed."""
+    HOME.mkdir(mode=0o755, exist_ok=True)
+    with tempfile.TemporaryDirectory(prefix=".", dir=HOME) as temporary:
+        staged = Path(temporary, name)
+        staged.mkdir(mode=0o755)
+        for kind in types:
+            run(["ssh-keygen", "-q", "-t", kind, "-N", "", "-C", "", "-f", str(staged / f"ssh_host_{kind}_key")])
+        staged.rename(HOME / name)
 
-    def remove(self, listed: Collection[str]) -> bool:
-        """Remove the keys that are not in the sshd configuration. Returns whether any were removed."""
-        key_files = [*Path("/etc/ssh").glob("ssh_host_*_key"), *self.home.glob("*/ssh_host_*_key")]
-        obsolete = obsolete_keys([str(file) for file in key_files], listed)
-        for file in obsolete:
-            Path(file).unlink()
-            Path(f"{file}.pub").unlink(missing_ok=True)
-        for directory in self.home.iterdir() if self.home.is_dir() else []:
-            if not any(directory.glob("ssh_host_*_key")):
-                shutil.rmtree(directory)
-        return bool(obsolete)
+
+def remove_obsolete(listed: Collection[str]) -> bool:
+    """Remove the keys that are not in the sshd configuration. Returns whether any were removed."""
+    key_files = [*Path("/etc/ssh").glob("ssh_host_*_key"), *HOME.glob("*/ssh_host_*_key")]
+    obsolete = obsolete_keys([str(file) for file in key_files], listed)
+    for file in obsolete:
+        Path(file).unlink()
+        Path(f"{file}.pub").unlink(missing_ok=True)
+    for directory in HOME.iterdir() if HOME.is_dir() else []:
+        if not any(directory.glob("ssh_host_*_key")):
+            shutil.rmtree(directory)
+    return bool(obsolete)
 
 
 def public_key(file: str) -> str:
@@ -135,27 +133,17 @@ def key_type(key: str) -> str:
     return TYPES[name]
 
 
-def verify_new_keys(files: Sequence[str], program: str = SSHD) -> list[str]:
-    """Test each key with ssh against a temporary sshd, and return the errors that would prevent a login."""
-    return [
-        f"{file}: {error}"
-        for file in files
-        if (error := verify_host_key(public_key(file), f"{program} -i -o HostKey={file}"))
-    ]
+def verify_keys(files: Sequence[str], target: Sequence[str] = ()) -> list[str]:
+    """Test each key with ssh, and return the errors that would prevent a login.
 
-
-def verify_served_keys(files: Sequence[str], listen: Sequence[str], seconds: float = 15) -> list[str]:
-    """Return an error for each key that the running sshd does not present. listen: its addresses, from sshd -T."""
-    address, port = local_endpoint(listen)
-
-    def probe() -> list[str]:
-        return [
-            f"{file}: {error}"
-            for file in files
-            if (error := verify_host_key(public_key(file), "", ["-p", port, address]))
-        ]
-
-    return until(probe, seconds)
+    target: the ssh arguments that address the running sshd. By default, a temporary sshd presents each key.
+    """
+    problems = []
+    for file in files:
+        proxy = "" if target else f"{SSHD} -i -o HostKey={file}"
+        if error := verify_host_key(public_key(file), proxy, target or ["sshd"]):
+            problems.append(f"{file}: {error}")
+    return problems
 
 
 def local_endpoint(listen: Sequence[str]) -> tuple[str, str]:
@@ -165,7 +153,7 @@ def local_endpoint(listen: Sequence[str]) -> tuple[str, str]:
     return dict(zip(_WILDCARDS, ("127.0.0.1", "::1"))).get(address, address.strip("[]")), port
 
 
-def verify_host_key(key: str, proxy: str, target: Sequence[str] = ("sshd",)) -> str:
+def verify_host_key(key: str, proxy: str, target: Sequence[str]) -> str:
     """Return an error unless the server, behind a proxy command or at an address, proves that it has this key."""
     kind = key.split(maxsplit=1)[0]
     with tempfile.NamedTemporaryFile("w", prefix="holdfast-", encoding="utf-8") as known_hosts:
@@ -195,32 +183,28 @@ def handshake_error(done: CommandResult) -> str:
     return " ".join(done.err.split())[-200:] or f"ssh exited with {done.status}"
 
 
-def ensure(state: str, wanted: Generations, *, check: bool, keys: HostKeys | None = None) -> dict[str, Any]:
+def ensure(state: str, wanted: Generations, *, check: bool) -> dict[str, Any]:
     """Apply a state of the module and return its result. Raises Failed.
 
     In check mode, keys that would be generated have no files yet.
     """
-    keys = keys or HostKeys()
-    settings, changed, problems = keys.settings(), False, []
+    settings, changed, problems = read_settings(), False, []
     listed = [file for file in settings.get("hostkey", []) if Path(file).exists()]
-    by_generation = select_key_files(listed, keys.generation_files(), wanted)
+    by_generation = select_key_files(listed, generation_files(), wanted)
     if state == "present" and wanted.next and wanted.next not in by_generation:
         changed = True
         if not check:
-            keys.make(wanted.next, [key_type(public_key(file)) for file in by_generation.get(wanted.current, [])])
-            by_generation = select_key_files(listed, keys.generation_files(), wanted)
+            make_generation(wanted.next, [key_type(public_key(file)) for file in by_generation.get(wanted.current, [])])
+            by_generation = select_key_files(listed, generation_files(), wanted)
     elif state == "tested" and not (check and wanted.next not in by_generation):
-        problems = (
-            verify_new_keys(by_generation.get(wanted.next, []), keys.program)
-            if wanted.next in by_generation
-            else ["there is no new key"]
-        )
+        problems = verify_keys(by_generation[wanted.next]) if wanted.next in by_generation else ["there is no new key"]
     elif state in ("served", "trimmed") and not check:
-        problems = verify_served_keys(by_generation.get(wanted.current, []), settings["listenaddress"])
+        address, port = local_endpoint(settings["listenaddress"])
+        problems = until(lambda: verify_keys(by_generation.get(wanted.current, []), ["-p", port, address]), 15)
     if problems:
         raise Failed("; ".join(problems))
     if state == "trimmed" and not check:
-        changed = keys.remove(settings["hostkey"])
+        changed = remove_obsolete(settings["hostkey"])
     public = {name: [public_key(file) for file in files] for name, files in by_generation.items()}
     return {
         "changed": changed,

@@ -6,20 +6,19 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
+from unittest.mock import Mock
 
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import checks
 from ansible_collections.holdfast.platform.plugins.module_utils._host.checks import (
-    Check,
     evaluate_certificate,
-    evaluate_check,
     evaluate_settings,
     evaluate_units,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
 
-SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd accepts passwords")
+SSHD = (("sshd", "-T"), r"^passwordauthentication no$", "sshd accepts passwords")
 
 
 @pytest.mark.parametrize(
@@ -36,15 +35,19 @@ SSHD = Check(("sshd", "-T"), r"^passwordauthentication no$", "sshd accepts passw
             CommandResult(255, "passwordauthentication no\n", "no hostkeys\nat all\n"),
             "sshd accepts passwords (`sshd -T` exited with 255 and printed: no hostkeys at all)",
         ),
-        ("sshd -T: timed out after 30 s", "sshd accepts passwords: sshd -T: timed out after 30 s"),
+        (Failed("sshd -T: timed out after 30 s"), "sshd accepts passwords: sshd -T: timed out after 30 s"),
     ],
 )
-def test_check_fails_on_unmatched_output_exit_status_or_timeout(done: CommandResult | str, message: str) -> None:
-    assert evaluate_check(SSHD, done) == message
+def test_check_fails_on_unmatched_output_exit_status_or_timeout(
+    monkeypatch: pytest.MonkeyPatch, done: CommandResult | Failed, message: str
+) -> None:
+    monkeypatch.setattr(checks, "run", Mock(side_effect=[done]))
+    assert checks.run_check(*SSHD) == message
 
 
-def test_long_check_output_is_truncated() -> None:
-    assert len(evaluate_check(SSHD, CommandResult(0, "x" * 10_000, ""))) < 400
+def test_long_check_output_is_truncated(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(checks, "run", Mock(return_value=CommandResult(0, "x" * 10_000, "")))
+    assert len(checks.run_check(*SSHD)) < 400
 
 
 FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded failed failed Other\n"
@@ -111,17 +114,15 @@ def test_sysctl_is_read_by_key_or_glob(key: str, value: str | None) -> None:
 
 
 @pytest.mark.parametrize(
-    ("argv", "outcome"),
+    ("command", "message"),
     [
-        (("true",), CommandResult(0, "", "")),
-        (("false",), CommandResult(1, "", "")),
-        (("holdfast-none",), "holdfast-none: the command is not installed on this host"),
+        ("true", ""),
+        ("false", "x (`false` exited with 1 and printed: nothing)"),
+        ("holdfast-none", "x: holdfast-none: the command is not installed on this host"),
     ],
 )
-def test_attempt_returns_the_command_result_or_an_error_message(
-    argv: tuple[str, ...], outcome: CommandResult | str
-) -> None:
-    assert checks.run_check(Check(argv, ".", "x")) == outcome
+def test_check_reports_a_command_that_fails_or_is_missing(command: str, message: str) -> None:
+    assert checks.run_check([command], "", "x") == message
 
 
 DATES = "notBefore=Jan  1 00:00:00 2026 GMT\nnotAfter=Apr  1 00:00:00 2026 GMT\n"  # 90 days
