@@ -63,7 +63,7 @@ def observe(path: str) -> State:
 
 def existing_ancestor(path: str) -> Path:
     """Return the nearest ancestor of a path that is an existing directory."""
-    return next(parent for parent in Path(path).parents if parent.is_dir())
+    return next((parent for parent in Path(path).parents if parent.is_dir()), Path("/"))
 
 
 def stage_directory(path: str, txid: str) -> Path:

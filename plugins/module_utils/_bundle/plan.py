@@ -89,17 +89,15 @@ def strongest(effects: Mapping[str, str]) -> str:
 def difference(spec: State, there: State) -> str:
     """Return a comma-separated list of the differences between two states, or an empty string if they match.
 
+    spec: a file or a directory, as in a manifest.
+
     >>> difference({"type": "file", "sha256": "a", "mode": 384, "uid": 0, "gid": 0}, ABSENT)
     'created'
     """
     if spec["type"] != there["type"]:
-        if spec["type"] == "absent":
-            return "removed"
         return "created" if there["type"] == "absent" else "content"
     differences = []
     if spec["type"] == "file" and spec["sha256"] != there["sha256"]:
-        differences.append("content")
-    if spec["type"] == "link" and spec["target"] != there["target"]:
         differences.append("content")
     names = {"mode": "mode", "uid": "owner", "gid": "group"}
     differences += [names[key] for key in names if key in spec and spec[key] != there[key]]

@@ -69,8 +69,6 @@ def make(
         (file("2", mode=0o600, uid=5, gid=6), file(), "content,mode,owner,group"),
         (file(uid=None), file(), "owner"),
         (directory(), directory(mode=0o700), "mode"),
-        (plan.ABSENT, file(), "removed"),
-        (link("a"), link("b"), "content"),
     ],
 )
 def test_difference_names_the_changed_attributes(
