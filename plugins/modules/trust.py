@@ -97,11 +97,8 @@ def main() -> None:
     if module.params["payload"] is None:
         module.fail_json(msg="this module can only be called by its action plugin")
     request = trust.TrustCheck.of(module.params["payload"], offers_tls)
-    run_check = {"accepted": trust.check_accepted, "served": trust.check_served, "refused": trust.check_rejected}[
-        module.params["state"]
-    ]
     try:
-        problems = run_check(request)
+        problems = trust.check(module.params["state"], request)
     except Failed as failure:
         module.fail_json(msg=str(failure))
     if problems:

@@ -55,63 +55,58 @@ class TrustCheck:
         return cls(ports, payload["probes"], payload["issuer"])
 
 
-def check_accepted(request: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
-    """Return the files and ports of this host that do not trust the probe; empty if all of them do.
+def check(state: str, request: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
+    """Return the problems with a state of the module: accepted, served or refused.
 
     All three checks retry for up to `seconds`, because a unit that was just reloaded may need a moment.
     """
-
-    def find_problems(files: Mapping[str, Path]) -> list[str]:
-        problems = [
-            f"{bundle}: does not trust the new CA"
-            + ("" if bundle.parent == base else f"; delete {bundle.parent} if that service was removed from this host")
-            for bundle in bundles(base)
-            if not trusts(bundle, files["probe"])
-        ]
-        return problems + [
-            f"{port.name}: does not accept a certificate from the new CA: {reason}"
-            for port in request.ports
-            if (reason := handshake(port, files["probe"]))
-        ]
-
-    return _retry_check(request, find_problems, seconds)
+    find_problems = {"accepted": _check_accepted, "served": _check_served, "refused": _check_rejected}[state]
+    with directories.private_files({**request.probes, "issuer": request.issuer}) as files:
+        return until(lambda: find_problems(request, files, base), seconds, pause=1)
 
 
-def check_served(request: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
+def _check_accepted(request: TrustCheck, files: Mapping[str, Path], base: Path) -> list[str]:
+    """Return the files and ports of this host that do not trust the probe; empty if all of them do."""
+    problems = [
+        f"{bundle}: does not trust the new CA"
+        + ("" if bundle.parent == base else f"; delete {bundle.parent} if that service was removed from this host")
+        for bundle in bundles(base)
+        if not trusts(bundle, files["probe"])
+    ]
+    return problems + [
+        f"{port.name}: does not accept a certificate from the new CA: {reason}"
+        for port in request.ports
+        if (reason := handshake(port, files["probe"]))
+    ]
+
+
+def _check_served(request: TrustCheck, files: Mapping[str, Path], base: Path) -> list[str]:
     """Return the files and ports of this host that still have a certificate from a CA other than the current one."""
-
-    def find_problems(files: Mapping[str, Path]) -> list[str]:
-        problems = [
-            f"{leaf}: was issued by another CA, and no service renews it; delete it if it is no longer needed"
-            for leaf in leaves(base)
-            if not _verifies(["-partial_chain", "-trusted", str(files["issuer"])], leaf)
-        ]
-        return problems + [
-            f"{port.name}: {reason}"
-            for port in request.ports
-            if (reason := handshake(port, files["current"], request.issuer))
-        ]
-
-    return _retry_check(request, find_problems, seconds)
+    problems = [
+        f"{leaf}: was issued by another CA, and no service renews it; delete it if it is no longer needed"
+        for leaf in leaves(base)
+        if not _verifies(["-partial_chain", "-trusted", str(files["issuer"])], leaf)
+    ]
+    return problems + [
+        f"{port.name}: {reason}"
+        for port in request.ports
+        if (reason := handshake(port, files["current"], request.issuer))
+    ]
 
 
-def check_rejected(question: TrustCheck, seconds: float = 30, base: Path = BASE) -> list[str]:
+def _check_rejected(request: TrustCheck, files: Mapping[str, Path], base: Path) -> list[str]:
     """Return the files and ports of this host that still trust the probe; empty if none do.
 
     A port that accepts a certificate from an unknown CA does not verify clients. A port that rejects even the current
     CA is reported separately.
     """
-
-    def find_problems(files: Mapping[str, Path]) -> list[str]:
-        problems = [f"{bundle}: still trusts the old CA" for bundle in bundles(base) if trusts(bundle, files["probe"])]
-        for port in question.ports:
-            if reason := handshake(port, files["current"]):
-                problems.append(f"{port.name}: does not accept a certificate from the current CA: {reason}")
-            elif handshake(port, files["stranger"]) and not handshake(port, files["probe"]):
-                problems.append(f"{port.name}: still accepts a certificate from the old CA")
-        return problems
-
-    return _retry_check(question, find_problems, seconds)
+    problems = [f"{bundle}: still trusts the old CA" for bundle in bundles(base) if trusts(bundle, files["probe"])]
+    for port in request.ports:
+        if reason := handshake(port, files["current"]):
+            problems.append(f"{port.name}: does not accept a certificate from the current CA: {reason}")
+        elif handshake(port, files["stranger"]) and not handshake(port, files["probe"]):
+            problems.append(f"{port.name}: still accepts a certificate from the old CA")
+    return problems
 
 
 def bundles(base: Path) -> list[Path]:
@@ -160,10 +155,3 @@ def handshake(port: Port, client: Path, issuer: str = "", timeout: float = 5) ->
 
 def _verifies(options: Sequence[str], chain: Path) -> bool:
     return run(["openssl", "verify", "-no-CApath", "-no-CAstore", *options, str(chain)], check=False).status == 0
-
-
-def _retry_check(
-    request: TrustCheck, find_problems: Callable[[Mapping[str, Path]], list[str]], seconds: float
-) -> list[str]:
-    with directories.private_files({**request.probes, "issuer": request.issuer}) as files:
-        return until(lambda: find_problems(files), seconds, pause=1)

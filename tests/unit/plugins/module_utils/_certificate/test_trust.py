@@ -18,9 +18,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._certificate.trust import (
     Port,
     TrustCheck,
-    check_accepted,
-    check_rejected,
-    check_served,
+    check,
     handshake,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.login import offers_tls
@@ -106,22 +104,22 @@ BOTH_ROOTS = OLD.root.certificate + NEW.root.certificate
 def test_trust_checks_report_each_phase_of_a_ca_rotation(tmp_path: Path, postgresql: bool) -> None:
     base = host(tmp_path / "etc", OLD.root.certificate, OLD.leaf)
     with serving(tmp_path, OLD.leaf, OLD.root.certificate, postgresql=postgresql) as port:
-        problems = check_accepted(question(port, NEW, OLD), 0, base)
+        problems = check("accepted", question(port, NEW, OLD), 0, base)
         assert [problem.partition(":")[0] for problem in problems] == [
             f"{base}/ca.crt",
             f"{base}/pki/db/ca.crt",
             "db/server",
         ]
         assert f"delete {base}/pki/db if that service was removed from this host" in problems[1]
-        problems = check_served(question(port, NEW, NEW), 0, base)
+        problems = check("served", question(port, NEW, NEW), 0, base)
         assert [problem.partition(":")[0] for problem in problems] == [f"{base}/pki/db/db.crt", "db/server"]
-        assert check_served(question(port, OLD, OLD), 0, base) == []
-        assert check_rejected(question(port, NEW, OLD), 0, base) == []
+        assert check("served", question(port, OLD, OLD), 0, base) == []
+        assert check("refused", question(port, NEW, OLD), 0, base) == []
     base = host(tmp_path / "both", BOTH_ROOTS, NEW.leaf)
     with serving(tmp_path, NEW.leaf, BOTH_ROOTS, postgresql=postgresql) as port:
-        assert check_accepted(question(port, NEW, OLD), 0, base) == []
-        assert check_served(question(port, OLD, NEW), 0, base) == []
-        problems = check_rejected(question(port, OLD, NEW), 0, base)
+        assert check("accepted", question(port, NEW, OLD), 0, base) == []
+        assert check("served", question(port, OLD, NEW), 0, base) == []
+        problems = check("refused", question(port, OLD, NEW), 0, base)
         assert [problem.partition(": ")[2] for problem in problems] == [
             *["still trusts the old CA"] * 2,
             "still accepts a certificate from the old CA",
@@ -140,19 +138,19 @@ def test_a_new_intermediate_under_the_same_root_is_another_ca(tmp_path: Path) ->
 def test_port_without_client_auth_passes_the_old_ca_refusal_check(tmp_path: Path) -> None:
     base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
     with serving(tmp_path, NEW.leaf, None) as port:
-        assert check_rejected(question(port, OLD, NEW), 0, base) == []
+        assert check("refused", question(port, OLD, NEW), 0, base) == []
 
 
 def test_closed_port_fails_every_trust_check(tmp_path: Path) -> None:
     base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
     with serving(tmp_path, NEW.leaf, None) as port:
         pass
-    for check in (check_accepted, check_served, check_rejected):
-        assert "refused" in "".join(check(question(port, OLD if check is check_rejected else NEW, NEW), 0, base))
+    for state in ("accepted", "served", "refused"):
+        assert "refused" in "".join(check(state, question(port, OLD if state == "refused" else NEW, NEW), 0, base))
 
 
 def test_host_without_a_ca_file_does_not_trust_the_new_ca(tmp_path: Path) -> None:
     probed = TrustCheck(
         (), {"probe": NEW.leaf, "current": NEW.leaf, "stranger": OTHER.leaf}, NEW.intermediate.certificate
     )
-    assert check_accepted(probed, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]
+    assert check("accepted", probed, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]
