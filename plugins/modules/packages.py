@@ -236,7 +236,6 @@ found:
   returned: unless O(defer=true)
 """
 
-import dataclasses
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
@@ -308,13 +307,12 @@ def main() -> None:
         if missing:
             packages.refuse_conflicts(module.params["conflicts"])
         if module.params["requires"]:
-            unit, options = module.params["requires"]["unit"], dict(module.params["requires"])
-            del options["unit"]
-            requires = requirements.Requirements(**options)
+            requires = dict(module.params["requires"])
+            unit = requires.pop("unit")
             # Once installed, the service itself listens on these ports.
             if not missing or (unit and member.read_units([unit])[0].is_running):
-                requires = dataclasses.replace(requires, ports=())
-            problems = requirements.find_unmet(requires, requirements.read(requires))
+                requires["ports"] = ()
+            problems = requirements.check(requires)
             if problems:
                 module.fail_json(msg="nothing was changed: " + "; ".join(problems), problems=problems)
         if not module.check_mode:

@@ -50,7 +50,7 @@ def collect_facts(services: Mapping[str, Mapping[str, Any]], peers: list[str]) -
         "addresses": lambda: re.findall(r"inet6? ([0-9a-f.:]+)", run(["ip", "-o", "address"]).out),
         "data": lambda: {name: data.find(spec["data"]) for name, spec in services.items()},
         "lacks": lambda: {
-            name: _unmet_requirements(spec["requires"]) for name, spec in services.items() if spec["requires"]
+            name: requirements.check(spec["requires"]) for name, spec in services.items() if spec["requires"]
         },
         "leaves_by": lambda: host_access.source_addresses(peers),
         "listening": listening.read,
@@ -139,8 +139,3 @@ def time_daemons() -> list[str]:
     listing = run(["dpkg-query", "-W", "-f", "${db:Status-Abbrev} ${Package} ${Provides}\n"]).out
     rows = [line.split(maxsplit=2) for line in listing.splitlines() if line.startswith("ii") and "time-daemon" in line]
     return [row[1] for row in rows if row[1] != "chrony"]
-
-
-def _unmet_requirements(requires: Mapping[str, Any]) -> list[str]:
-    required = requirements.Requirements(**requires)
-    return requirements.find_unmet(required, requirements.read(required))

@@ -38,12 +38,8 @@ def require(operation: str, *checks: Callable[[], Iterable[str]]) -> None:
 
 def check_free_space(directory: Path, needed: int) -> list[str]:
     """Return a problem if `needed` bytes do not fit in a directory, which need not exist yet."""
-    existing = _existing(directory)
+    existing = next(path for path in (directory, *directory.parents) if path.exists())
     free = shutil.disk_usage(existing).free
     if free >= needed:
         return []
     return [f"{directory} needs {needed // 2**20 + 1} MiB, but {existing} has {free // 2**20} MiB free"]
-
-
-def _existing(directory: Path) -> Path:
-    return next(path for path in (directory, *directory.parents) if path.exists())

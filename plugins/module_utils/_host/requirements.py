@@ -11,6 +11,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
@@ -52,6 +53,12 @@ class Host:
     listening: frozenset[int]
     files: float = math.inf
     maps: float = math.inf
+
+
+def check(requires: Mapping[str, Any]) -> list[str]:
+    """Return a message for each of these fields of `Requirements` that this host does not meet."""
+    wanted = Requirements(**requires)
+    return find_unmet(wanted, read(wanted))
 
 
 def find_unmet(wanted: Requirements, host: Host) -> list[str]:

@@ -59,20 +59,14 @@ def _restart(params: Params, services: Services) -> Result:
         for unit in units:
             member.apply_step(member.Step("restart", unit), params["timeout"])
 
-    leaders = {}
-    if guarded := host.guarded([entry], services):
-        (guarded_member,) = guarded
-        if successor := guard.stop(
-            guarded_member.adapter,
-            guarded_member.lock,
-            guard.Stop(guarded_member.name, timeout=params["timeout"]),
-            restart,
-        ):
-            leaders[guarded_member.service] = successor
+    successor = ""
+    if options := entry["guard"]:
+        request = guard.Stop(options["name"], timeout=params["timeout"])
+        successor = guard.stop(services.adapter(options), services.lock(options), request, restart)
     else:
         restart()
     journal.update(params["name"], healthy=params["healthy"], done=True)
-    return {"changed": True, "leaders": leaders}
+    return {"changed": True, "leaders": {entry["service"]: successor} if successor else {}}
 
 
 def _switchover(params: Params, services: Services) -> Result:

@@ -81,9 +81,8 @@ def take_down(
                 moved[member.service] = guard.switch_over(member.adapter, member.lock, member.name, state, clock)[1]
         for member in running:
             with _prefix_errors(member):
-                guard.wait_until_stoppable(
-                    member.adapter, member.lock, member.name, clock, seconds
-                )  # the switchovers took time
+                # The switchovers took time.
+                guard.wait_until_stoppable(member.adapter, member.lock, member.name, clock, seconds)
                 if isinstance(member.adapter, guard.Preparing):
                     member.adapter.prepare(member.name)
         for member in running:

@@ -75,15 +75,9 @@ def perform(
             now = adapter.load()
             return [name for name in members if now.is_leader(name) and (name == old or not state.is_leader(name))]
 
-        def pending() -> str:
-            return (
-                ""
-                if leaders() not in ([], [old])
-                else f"{new} is not the leader {guard.SWITCHOVER_TIMEOUT} s after the request"
-            )
-
-        if reason := until(pending, guard.SWITCHOVER_TIMEOUT, 0.5, clock):
-            raise Failed(reason)
+        unchanged = f"{new} is not the leader {guard.SWITCHOVER_TIMEOUT} s after the request"
+        if until(lambda: unchanged if leaders() in ([], [old]) else "", guard.SWITCHOVER_TIMEOUT, 0.5, clock):
+            raise Failed(unchanged)
         guard.wait_for_sync(adapter, old, state, guard.SWITCHOVER_TIMEOUT, clock)
         elected = ", ".join(leaders())
     if target and elected != target:
