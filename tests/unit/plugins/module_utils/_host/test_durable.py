@@ -22,3 +22,10 @@ def test_write_replaces_the_file_despite_a_stale_temporary_file(tmp_path: Path) 
 def test_write_to_a_missing_directory_fails(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError):
         durable.write(tmp_path / "missing" / "record.json", "one")
+
+
+def test_failed_write_leaves_no_temporary_file(tmp_path: Path) -> None:
+    (tmp_path / "record.json").mkdir()
+    with pytest.raises(IsADirectoryError):
+        durable.write(tmp_path / "record.json", "secret", 0o600)
+    assert [entry.name for entry in tmp_path.iterdir()] == ["record.json"]
