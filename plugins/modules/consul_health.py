@@ -72,9 +72,9 @@ GRACE_PERIOD = 15
 
 def check(params: dict[str, Any]) -> dict[str, Any]:
     """Check the cluster once, and return the problems, the leader and the server versions."""
-    access = cluster.Access(params["ca"], params["tokens"])
-    view, security = cluster.read(params["members"], access), rules.SecurityState()
-    reachable_urls = [url for name, url in params["members"].items() if name not in view.unreachable]
+    access = cluster.Access(params["members"], params["ca"], params["tokens"])
+    view, security = cluster.read(access), rules.SecurityState()
+    reachable_urls = access.reachable(view)
     problems = []
     if not view.error:
         try:

@@ -73,6 +73,7 @@ servers:
   returned: with O(state=absent)
 """
 
+from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -89,32 +90,31 @@ def bootstrap_server(params: dict[str, Any], access: cluster.Access, *, check: b
         return {"changed": False}
     if not check:
         bootstrap.bootstrap_cluster(params["unit"], len(params["members"]))
-        bootstrap.wait_for_leader(params["members"], access, params["timeout"])
+        bootstrap.wait_for_leader(access, params["timeout"])
     return {"changed": True}
 
 
 def remove_server(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
-    others = {name: url for name, url in params["members"].items() if name != params["name"]}
+    others = replace(access, members={name: url for name, url in access.members.items() if name != params["name"]})
     # If the removed server was the leader, an election is in progress.
-    until(lambda: cluster.read(others, access).error, 0 if check else 30, 1)
-    view = cluster.read(others, access)
+    until(lambda: cluster.read(others).error, 0 if check else 30, 1)
+    view = cluster.read(others)
     removal.check_removable(params["name"], view)
     changed = params["name"] in view.servers
     if not check:
-        reachable_urls = [url for name, url in others.items() if name not in view.unreachable]
-        with access.client(reachable_urls) as client:
+        with others.client(others.reachable(view)) as client:
             cluster.select_token(client, access.tokens)
             changed = removal.remove_server(client, params["name"], params["timeout"])
-        view = cluster.read(others, access)
+        view = cluster.read(others)
     servers = sorted(set(view.servers) - {params["name"]})
     return {"changed": changed, "leader": view.leader, "servers": servers}
 
 
 def remove_agent(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:
-    view = cluster.read(params["members"], access)
+    view = cluster.read(access)
     if view.error:
         raise Failed(f"{params['name']} was not removed: {view.error}")
-    with access.client([url for name, url in params["members"].items() if name not in view.unreachable], 30) as client:
+    with access.client(access.reachable(view), 30) as client:
         cluster.select_token(client, access.tokens)
         changed = removal.remove_agent(client, params["name"], params["timeout"], check_only=check)
     return {"changed": changed, "leader": view.leader, "servers": sorted(view.servers)}
@@ -133,13 +133,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    action = (
-        bootstrap_server
-        if params["state"] == "bootstrapped"
-        else {"server": remove_server, "agent": remove_agent}[params["kind"]]
-    )
+    remove = remove_server if params["kind"] == "server" else remove_agent
+    action = bootstrap_server if params["state"] == "bootstrapped" else remove
+    access = cluster.Access(params["members"], params["ca"], params["tokens"])
     try:
-        module.exit_json(**action(params, cluster.Access(params["ca"], params["tokens"]), check=module.check_mode))
+        module.exit_json(**action(params, access, check=module.check_mode))
     except Failed as error:
         module.fail_json(msg=str(error))
 

@@ -124,9 +124,9 @@ def refuse_ambiguity(settings: restic.Settings) -> None:
 def restore_backup(module: AnsibleModule, place: Path, aside: Path) -> dict[str, Any]:
     """Restore the downloaded backup, and return the resulting counts."""
     params = module.params
-    access, current_token = Access(params["ca"], params["tokens"]), params["tokens"][0]
-    bootstrap.wait_for_leader(params["members"], access, params["timeout"])
-    with access.client(list(params["members"].values()), timeout=600) as client:
+    access, current_token = Access(params["members"], params["ca"], params["tokens"]), params["tokens"][0]
+    bootstrap.wait_for_leader(access, params["timeout"])
+    with access.client(timeout=600) as client:
         # After an interrupted restore, the cluster may accept only the backup's tokens.
         backup_token = rules.read_backup_token(place / LOGIN)
         bootstrap.authenticate(client, [*params["tokens"], backup_token])
@@ -175,9 +175,8 @@ def main() -> None:
                 module.exit_json(changed=False, statistics=manifest["figures"])
             if module.check_mode:
                 module.exit_json(changed=True, aside=str(previous_state), counts=dict.fromkeys(COUNTS, 0), sessions=0)
-            module.exit_json(
-                changed=True, aside=str(previous_state), **restore_backup(module, directory, previous_state)
-            )
+            result = restore_backup(module, directory, previous_state)
+            module.exit_json(changed=True, aside=str(previous_state), **result)
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=str(error))
 

@@ -184,36 +184,32 @@ def reconcile(
     given: dict[str, Any], desired: model.DesiredState, warn: Callable[[str], None], *, check: bool
 ) -> tuple[bool, Plan[model.Key], list[str]]:
     """Return whether the cluster exists, the plan that was applied, and descriptions of the other changes."""
-    access = Access(given["ca"], given["tokens"])
-    probe = partial(bootstrap.cluster_exists, given["members"], access)
+    access = Access(given["members"], given["ca"], given["tokens"])
+    probe = partial(bootstrap.cluster_exists, access)
     if check:
         exists = check_mode.cluster_exists("Consul", given["members"].values(), probe, given["timeout"], warn)
     else:
         exists = probe(given["timeout"])
     if not exists:
         return False, plan(state.with_bookkeeping(desired), {}), []
-    with access.client(list(given["members"].values()), timeout=30) as client:
+    with access.client(timeout=30) as client:
         if check and not select_token(client, given["tokens"]):
             warn("Consul accepts none of the site's management tokens, so everything is reported as a change")
             return True, plan(state.with_bookkeeping(desired), {}), []
-        acl_bootstrap = (
-            ["bootstrap the ACL system"] if not check and bootstrap.authenticate(client, given["tokens"]) else []
-        )
+        steps = ["bootstrap the ACL system"] if not check and bootstrap.authenticate(client, given["tokens"]) else []
         applied = state.reconcile(client, desired, check=check)
-        other_changes = state.configure_autopilot(client, len(given["members"]), check=check)
-        other_changes += state.reconcile_peerings(client, given["peers"], given["owner"], check=check)
-        requests = state.plan_keyring(client, given["gossip"], given["former_gossip"])
-        if not check:
-            keyring.apply(client, requests)
-            wait_for_voters(given, access)
-    return True, applied, [*acl_bootstrap, *other_changes, *(request.description for request in requests)]
+        steps += state.configure_autopilot(client, len(given["members"]), check=check)
+        steps += state.reconcile_peerings(client, given["peers"], given["owner"], check=check)
+        steps += keyring.reconcile(client, given["gossip"], given["former_gossip"], check=check)
+    if not check:
+        wait_for_voters(access, given["timeout"])
+    return True, applied, steps
 
 
-def wait_for_voters(given: dict[str, Any], access: Access) -> None:
+def wait_for_voters(access: Access, seconds: int) -> None:
     """Wait until all running members are voters. Raises Failed."""
-    pending = until(lambda: pending_voters(read(given["members"], access)), given["timeout"], 1)
-    if pending:
-        raise Failed(f"timed out after {given['timeout']} s: {'; '.join(pending)}; see its log: journalctl -u consul")
+    if pending := until(lambda: pending_voters(read(access)), seconds, 1):
+        raise Failed(f"timed out after {seconds} s: {'; '.join(pending)}; see its log: journalctl -u consul")
 
 
 def main() -> None:

@@ -19,7 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: The ID of the global-management policy (agent/structs/acl.go).
 MANAGEMENT_POLICY_ID = "00000000-0000-0000-0000-000000000001"
@@ -42,37 +42,34 @@ def detect_cluster(found: Mapping[str, Sequence[str] | str]) -> bool | str:
     )
 
 
-def _peers(status: cluster.ServerStatus | str) -> Sequence[str] | str:
-    return status if isinstance(status, str) else status.peers
-
-
-def cluster_exists(members: Mapping[str, str], access: Access, seconds: float, clock: Clock = REAL) -> bool:
+def cluster_exists(access: Access, seconds: float) -> bool:
     """Return whether a cluster exists, and wait for its leader if so. Raises Failed if this cannot be determined."""
     exists: bool | str = ""
 
     def poll() -> str:
         nonlocal exists
-        exists = detect_cluster({name: _peers(cluster.query_server(url, access)) for name, url in members.items()})
+        statuses = {name: cluster.query_server(url, access) for name, url in access.members.items()}
+        exists = detect_cluster({name: one if isinstance(one, str) else one.peers for name, one in statuses.items()})
         return exists if isinstance(exists, str) else ""
 
-    if reason := until(poll, seconds, 1, clock):
+    if reason := until(poll, seconds, 1):
         raise Failed(reason)
     if exists:
-        wait_for_leader(members, access, seconds, clock)
+        wait_for_leader(access, seconds)
     return bool(exists)
 
 
-def wait_for_leader(members: Mapping[str, str], access: Access, seconds: float, clock: Clock = REAL) -> None:
+def wait_for_leader(access: Access, seconds: float) -> None:
     """Wait until the cluster has a leader. Raises Failed on timeout."""
 
     def poll() -> str:
         try:
-            with Client(list(members.values()), ca=access.ca, timeout=cluster.QUERY_TIMEOUT) as client:
+            with Client(list(access.members.values()), ca=access.ca, timeout=cluster.QUERY_TIMEOUT) as client:
                 return "" if client.get(path("status/leader")) else "no server is the leader"
         except Failed as error:
             return str(error)
 
-    if reason := until(poll, seconds, 0.5, clock):
+    if reason := until(poll, seconds, 0.5):
         raise Failed(
             f"Consul has no leader after {seconds:g} s: {reason}. Start a majority of the servers to reach quorum"
         )
@@ -88,7 +85,7 @@ def bootstrap_cluster(unit: str, size: int) -> None:
     run(["systemctl", "restart", "--", unit])
 
 
-def authenticate(client: Client, tokens: Sequence[str], clock: Clock = REAL) -> bool:
+def authenticate(client: Client, tokens: Sequence[str]) -> bool:
     """Authenticate with one of the site's tokens. If ACLs are not bootstrapped yet, bootstrap them with the first one.
 
     Returns whether ACLs were bootstrapped. Raises Failed if the cluster accepts only other tokens.
@@ -100,14 +97,14 @@ def authenticate(client: Client, tokens: Sequence[str], clock: Clock = REAL) -> 
         except (consul.Refused, Unreachable) as error:  # a newly elected leader is still loading its data
             return str(error)
 
-    reason = until(lambda: "" if (problem := attempt()) == consul.ACL_NOT_FOUND else problem, 30, 0.5, clock)
+    reason = until(lambda: "" if (problem := attempt()) == consul.ACL_NOT_FOUND else problem, 30, 0.5)
     if reason:
         raise Failed(reason)
     if client.token:
         return False
     refusal = _bootstrap_acls(client, tokens[0])
     # A server that has just joined has not replicated the tokens yet.
-    if reason := until(attempt, 15, 0.5, clock):
+    if reason := until(attempt, 15, 0.5):
         raise Failed(refusal or f"Consul rejects the management token after ACL bootstrap: {reason}")
     return not refusal
 

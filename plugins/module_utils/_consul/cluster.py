@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Unreachable, path
@@ -18,14 +18,24 @@ QUERY_TIMEOUT = 3
 
 @dataclass(frozen=True)
 class Access:
-    """Cluster credentials: a CA certificate file and candidate tokens, one of which is valid."""
+    """The URL of each server by name, a CA certificate file, and candidate tokens, one of which is valid."""
 
+    members: Mapping[str, str]
     ca: str
     tokens: Sequence[str] = field(repr=False, default=())
 
-    def client(self, urls: Sequence[str], timeout: float = 10) -> Client:
-        """Return a client with the first token. If there are several, `select_token` finds the valid one."""
-        return Client(urls, ca=self.ca, token=next(iter(self.tokens), ""), timeout=timeout)
+    def client(self, urls: Sequence[str] = (), timeout: float = 10) -> Client:
+        """Return a client with the first token. If there are several, `select_token` finds the valid one.
+
+        urls: the servers to use; all by default.
+        """
+        return Client(
+            urls or list(self.members.values()), ca=self.ca, token=next(iter(self.tokens), ""), timeout=timeout
+        )
+
+    def reachable(self, view: ClusterView) -> list[str]:
+        """Return the URLs of the servers that responded."""
+        return [url for name, url in self.members.items() if name not in view.unreachable]
 
 
 @dataclass(frozen=True)
@@ -89,11 +99,9 @@ class ClusterView:
             return f"{name} is unreachable: {self.unreachable[name]}"
         if name not in self.servers:
             return f"{name} has not joined the cluster"
-        return (
-            f"{name} has no contact with the leader yet"
-            if name in self.leaderless
-            else self.servers[name].health_problem
-        )
+        if name in self.leaderless:
+            return f"{name} has no contact with the leader yet"
+        return self.servers[name].health_problem
 
     @property
     def leader(self) -> str:
@@ -138,23 +146,22 @@ def pending_voters(view: ClusterView) -> list[str]:
     return [reason for name in reachable if (reason := view.health_problem(name))]
 
 
-def read(members: Mapping[str, str], access: Access) -> ClusterView:
-    """Query each member (name to URL), then read the cluster state through one that responds."""
-    results = {name: query_server(url, access) for name, url in members.items()}
+def read(access: Access) -> ClusterView:
+    """Query each member, then read the cluster state through one that responds."""
+    results = {name: query_server(url, access) for name, url in access.members.items()}
     unreachable = {name: status for name, status in results.items() if isinstance(status, str)}
     statuses = {name: status for name, status in results.items() if isinstance(status, ServerStatus)}
     unjoined = frozenset(name for name, status in statuses.items() if not status.peers)
     leaderless = frozenset(name for name, status in statuses.items() if not status.leader)
-    reachable_urls = [url for name, url in members.items() if name not in unreachable]
-    if not reachable_urls:
-        return ClusterView(list(members), unreachable, error="; ".join(unreachable.values()))
-    with access.client(reachable_urls) as client:
+    view = ClusterView(list(access.members), unreachable, unjoined=unjoined, leaderless=leaderless)
+    if not statuses:
+        return replace(view, error="; ".join(unreachable.values()))
+    with access.client(access.reachable(view)) as client:
         try:
             if len(access.tokens) > 1:
                 select_token(client, access.tokens)
-            health = client.health()
+            entries = client.health().get("Servers") or ()
         except Failed as error:
             reason = str(error) if isinstance(error, Unreachable) else f"cannot read the state: {error}"
-            return ClusterView(list(members), unreachable, unjoined=unjoined, leaderless=leaderless, error=reason)
-    servers = [Server.of(entry) for entry in health.get("Servers") or ()]
-    return ClusterView(list(members), unreachable, {server.name: server for server in servers}, unjoined, leaderless)
+            return replace(view, error=reason)
+    return replace(view, servers={entry["Name"]: Server.of(entry) for entry in entries})

@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, ClusterView, Server
+from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, ClusterView
 
 #: The first version that supports leadership transfer.
 MIN_TRANSFER_VERSION = (1, 15)
@@ -27,9 +27,6 @@ class State:
     """The cluster state at one point in time."""
 
     view: ClusterView
-
-    def _others(self, name: str) -> list[Server]:
-        return [server for _, server in sorted(self.view.servers.items()) if server.name != name]
 
     def down(self, name: str) -> bool:
         """Return whether the member is unreachable or has not joined a cluster yet."""
@@ -65,8 +62,10 @@ class State:
         leader = self.view.servers.get(name)
         if leader is None or _major_minor(leader.version) < MIN_TRANSFER_VERSION:
             return ""
-        candidates = [server for server in self._others(name) if not self.view.health_problem(server.name)]
-        return max(candidates, key=lambda server: server.index).name if candidates else ""
+        candidates = [
+            other for other in sorted(self.view.servers) if other != name and not self.view.health_problem(other)
+        ]
+        return max(candidates, key=lambda other: self.view.servers[other].index, default="")
 
     def missing(self, name: str, before: State) -> list[str]:  # noqa: ARG002 - the interface
         """Return the reasons why the member is not yet a healthy voter in a cluster with a leader."""
@@ -77,26 +76,21 @@ class State:
 
 
 class Adapter:
-    """The guard's connection to the servers. `members` maps each name to its URL."""
+    """The guard's connection to the servers."""
 
     units = frozenset(("consul.service",))
     leaders = False
 
-    def __init__(self, members: Mapping[str, str], access: Access) -> None:
-        """Store the server URLs and credentials."""
-        self.members, self.access = dict(members), access
+    def __init__(self, options: Mapping[str, Any]) -> None:
+        """Store the server URLs and credentials of the `guard` option."""
+        self.access = Access(options["members"], options["access"]["ca"], [options["access"]["password"]])
 
     def load(self) -> State:
         """Query all servers."""
-        return State(cluster.read(self.members, self.access))
+        return State(cluster.read(self.access))
 
     def switch_over(self, name: str, successor: str) -> None:
         """Transfer leadership from `name`, the current leader, to `successor`."""
         target = self.load().view.servers[successor].id
-        with self.access.client([self.members[name]]) as client:
+        with self.access.client([self.access.members[name]]) as client:
             client.write("POST", path("operator/raft/transfer-leader"), id=target)
-
-
-def create_adapter(options: Mapping[str, Any]) -> Adapter:
-    """Create the adapter from the `guard` option."""
-    return Adapter(options["members"], Access(options["access"]["ca"], [options["access"]["password"]]))

@@ -23,7 +23,7 @@ class KeyringRequest(NamedTuple):
     description: str
 
 
-def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: Iterable[str]) -> list[KeyringRequest]:
+def plan(rings: Sequence[Mapping[str, Any]], accepted: Sequence[str], former: Iterable[str]) -> list[KeyringRequest]:
     """Return the requests that bring the keyrings up to date.
 
     rings: the response of `operator/keyring`. accepted: the valid keys, the primary first. former: the site's retired
@@ -31,10 +31,9 @@ def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: It
     """
     if not accepted:
         return []
-    pools = list(rings)
 
     def on_all_members(kind: str, key: str) -> bool:
-        return all(pool.get(kind, {}).get(key, 0) >= pool["NumNodes"] for pool in pools)
+        return all(pool.get(kind, {}).get(key, 0) >= pool["NumNodes"] for pool in rings)
 
     requests = [
         KeyringRequest("POST", key, "install a new gossip key on all members")
@@ -43,12 +42,15 @@ def plan(rings: Iterable[Mapping[str, Any]], accepted: Sequence[str], former: It
     ]
     if not on_all_members("PrimaryKeys", accepted[0]):
         requests.append(KeyringRequest("PUT", accepted[0], "change the primary gossip key"))
-    installed = {key for pool in pools for key in pool.get("Keys", {})}
+    installed = {key for pool in rings for key in pool.get("Keys", {})}
     obsolete = sorted(set(former) & installed - set(accepted))
     return requests + [KeyringRequest("DELETE", key, "remove an old gossip key") for key in obsolete]
 
 
-def apply(client: Client, requests: Iterable[KeyringRequest]) -> None:
-    """Send the keyring requests. Each one completes when all members have responded. Raises Failed."""
-    for request in requests:
-        client.write(request.method, path("operator/keyring"), {"Key": request.key})
+def reconcile(client: Client, accepted: Sequence[str], former: Iterable[str], *, check: bool) -> list[str]:
+    """Send and describe the keyring requests. Each one completes when all members have responded. Raises Failed."""
+    requests = plan(client.get(path("operator/keyring")), accepted, former) if accepted else []
+    if not check:
+        for request in requests:
+            client.write(request.method, path("operator/keyring"), {"Key": request.key})
+    return [request.description for request in requests]

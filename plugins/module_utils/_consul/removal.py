@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import time
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
     Client,
@@ -15,7 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import ClusterView
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 
 def check_removable(name: str, view: ClusterView) -> None:
@@ -33,7 +34,7 @@ def check_removable(name: str, view: ClusterView) -> None:
         )
 
 
-def remove_server(client: Client, name: str, seconds: float = 60, clock: Clock = REAL) -> bool:
+def remove_server(client: Client, name: str, seconds: float) -> bool:
     """Remove a stopped server from the gossip pool and the Raft configuration. Returns whether it was a member."""
     ids = {entry["ID"] for entry in client.health().get("Servers") or () if entry["Name"] == name}
 
@@ -57,12 +58,12 @@ def remove_server(client: Client, name: str, seconds: float = 60, clock: Clock =
 
     if not (ids or in_gossip_pool() or raft_peer_ids()):
         return False
-    if reason := until(attempt, seconds, 1, clock):
+    if reason := until(attempt, seconds, 1):
         raise Failed(f"{reason}. If it is still running, stop it and rerun")
     return True
 
 
-def remove_agent(client: Client, name: str, seconds: float, *, check_only: bool = False, clock: Clock = REAL) -> bool:
+def remove_agent(client: Client, name: str, seconds: float, *, check_only: bool) -> bool:
     """Remove a stopped agent from the gossip pool and the catalog. Returns whether it was listed; skips servers."""
 
     def members() -> dict[str, str]:
@@ -73,12 +74,12 @@ def remove_agent(client: Client, name: str, seconds: float, *, check_only: bool 
             if name in members():
                 client.write("PUT", path("agent/force-leave", name), prune="")
             client.write("PUT", path("catalog/deregister"), {"Node": name})
-        clock.sleep(2)  # an agent that is still running rejoins within this time
+        time.sleep(2)  # an agent that is still running rejoins within this time
         listed = name in members() or client.get(path("catalog/node", name))
         return f"Consul still lists {name}" if listed else ""
 
     if members().get(name) != "node":
         return False
-    if not check_only and (reason := until(attempt, seconds, 1, clock)):
+    if not check_only and (reason := until(attempt, seconds, 1)):
         raise Failed(f"{reason}. If its agent is still running, stop it and rerun")
     return True

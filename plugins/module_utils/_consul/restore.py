@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import json
 import uuid
-from collections.abc import Sequence
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
@@ -24,7 +23,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.client i
     path,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: A key that is written just before a restore. Once its value is gone, the snapshot has been restored.
 MARKER = "holdfast/restore"
@@ -38,7 +37,7 @@ def read_backup_token(file: Path) -> str:
         raise Failed(f"cannot read the token for the restored cluster from {file}: {error}") from error
 
 
-def save_current_state(client: Client, file: Path, clock: Clock = REAL) -> None:
+def save_current_state(client: Client, file: Path) -> None:
     """Save a snapshot of the current state to a file that only root can read."""
     content = b""
 
@@ -50,16 +49,14 @@ def save_current_state(client: Client, file: Path, clock: Clock = REAL) -> None:
             return str(error)
         return ""
 
-    if reason := until(poll, 60, 1, clock):
+    if reason := until(poll, 60, 1):
         raise Failed(f"cannot save a snapshot of the current cluster state: {reason}")
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     file.touch(mode=0o600)
     file.write_bytes(content)
 
 
-def restore(
-    client: Client, snapshot: Path, current_token: str, backup_token: str, seconds: float, *, clock: Clock = REAL
-) -> None:
+def restore(client: Client, snapshot: Path, current_token: str, backup_token: str, seconds: float) -> None:
     """Restore the snapshot, and confirm that the cluster has loaded it and accepts the current management token.
 
     current_token: the current management token. backup_token: the token stored with the backup. The request is sent
@@ -73,19 +70,17 @@ def restore(
         lost_response = f": {error}"
 
     def poll() -> str:
-        ensure_management_token(client, current_token, backup_token, seconds, clock)
+        ensure_management_token(client, current_token, backup_token, seconds)
         try:
             return "the cluster still has its old state" if client.get(path("kv", MARKER), raw="") == marker else ""
         except (Refused, Unreachable) as error:  # Consul is loading the snapshot
             return str(error)
 
-    if reason := until(poll, seconds, 0.5, clock):
+    if reason := until(poll, seconds, 0.5):
         raise Failed(f"Consul did not restore the snapshot: {reason}{lost_response}")
 
 
-def ensure_management_token(
-    client: Client, current_token: str, backup_token: str, seconds: float, clock: Clock = REAL
-) -> None:
+def ensure_management_token(client: Client, current_token: str, backup_token: str, seconds: float) -> None:
     """Make the cluster accept the current management token, using the backup's token if necessary. Raises Failed."""
 
     def attempt() -> str:
@@ -95,10 +90,10 @@ def ensure_management_token(
             if client.token != current_token:
                 create_management_token(client, current_token)
             return "" if cluster.select_token(client, [current_token]) else "the token is rejected"
-        except (Refused, Unreachable, UnknownOutcome) as error:  # Consul is loading the snapshot
+        except Failed as error:  # Consul is loading the snapshot
             return str(error)
 
-    if reason := until(attempt, seconds, 0.5, clock):
+    if reason := until(attempt, seconds, 0.5):
         raise Failed(f"the cluster does not accept the current management token: {reason}")
 
 
@@ -110,13 +105,13 @@ def count(client: Client) -> dict[str, int]:
 
 def destroy_sessions(client: Client) -> int:
     """Destroy all sessions, and return their number."""
-    sessions: Sequence[dict[str, str]] = client.get(path("session/list")) or ()
+    sessions = client.get(path("session/list")) or ()
     for session in sessions:
         client.write("PUT", path("session/destroy", session["ID"]))
     return len(sessions)
 
 
-def deregister_stale_nodes(client: Client, seconds: float = 60, clock: Clock = REAL) -> None:
+def deregister_stale_nodes(client: Client) -> None:
     """Deregister the nodes that have lost their data since the backup was taken.
 
     Such a node has a new ID, and Consul rejects its registration while an old entry with the same name appears healthy.
@@ -129,9 +124,9 @@ def deregister_stale_nodes(client: Client, seconds: float = 60, clock: Clock = R
             for node in client.get(path("catalog/nodes")):
                 if node_ids.get(node["Node"], node["ID"]) != node["ID"]:
                     client.write("PUT", path("catalog/deregister"), {"Node": node["Node"]})
-        except (Refused, Unreachable, UnknownOutcome) as error:  # a leader election is in progress
+        except Failed as error:  # a leader election is in progress
             return str(error)
         return ""
 
-    if reason := until(attempt, seconds, 1, clock):
+    if reason := until(attempt, 60, 1):
         raise Failed(f"stale nodes remain in the restored catalog: {reason}")

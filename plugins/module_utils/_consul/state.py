@@ -19,7 +19,7 @@ from datetime import datetime, timezone
 from functools import partial
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, keyring, model
+from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, model
 from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
     Client,
     Refused,
@@ -58,16 +58,14 @@ def history_prefix(owner: str) -> str:
     return f"holdfast/{owner}/changes/"
 
 
+def _prefixes(desired: DesiredState) -> set[str]:
+    return {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
+
+
 def with_bookkeeping(desired: DesiredState) -> DesiredState:
     """Return the desired state with the bookkeeping keys for its prefixes and queries added."""
-    records = {
-        prefix_list_key(desired.owner): sorted(
-            {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
-        ),
-        query_markers_key(desired.owner): {
-            key.name: spec["Mark"] for key, spec in desired.forms.items() if key.kind == "query"
-        },
-    }
+    markers = {key.name: spec["Mark"] for key, spec in desired.forms.items() if key.kind == "query"}
+    records = {prefix_list_key(desired.owner): sorted(_prefixes(desired)), query_markers_key(desired.owner): markers}
     specs = {
         key: model.add_marker(key, {"Value": json.dumps(value)}, desired.owner)
         for key, value in records.items()
@@ -134,29 +132,21 @@ def _keys(client: Client, desired: DesiredState) -> Iterator[tuple[Key, LiveObje
     records = (prefix_list, query_markers_key(desired.owner))
     stored = [_key(item) for key in records for item in client.get(path("kv", key.name), absent=())]
     yield from stored
-    prefixes = {key.name.partition("/")[0] for key in desired.forms if key.kind == "kv"}
-    for key, existing in stored:
-        if key == prefix_list and model.is_unmodified(prefix_list, existing.form, desired.owner):
-            prefixes.update(json.loads(existing.form["Value"]))
-    for prefix in sorted(prefixes):
+    for prefix in sorted(_prefixes(desired).union(read_record(dict(stored), prefix_list, desired.owner))):
         yield from map(_key, client.get(path("kv", prefix), absent=()))  # a top-level key
         if prefix != prefix_list.name.partition("/")[0]:
             yield from map(_key, client.get(path("kv", f"{prefix}/"), absent=(), recurse=""))
 
 
-def query_markers(live: Mapping[Key, LiveObject], owner: str) -> dict[str, str]:
-    """Return the markers of the site's prepared queries, by name; empty if the key that stores them was modified."""
-    existing = live.get(query_markers_key(owner))
-    return (
-        dict(json.loads(existing.form["Value"]))
-        if existing and model.is_unmodified(query_markers_key(owner), existing.form, owner)
-        else {}
-    )
+def read_record(live: Mapping[Key, LiveObject], key: Key, owner: str) -> Any:
+    """Return the content of a bookkeeping key: the prefixes, or the query markers by name; empty if it was modified."""
+    existing = live.get(key)
+    return json.loads(existing.form["Value"]) if existing and model.is_unmodified(key, existing.form, owner) else {}
 
 
 def _queries(client: Client, desired: DesiredState, live: Mapping[Key, LiveObject]) -> Iterator[tuple[Key, LiveObject]]:
     """Yield the prepared queries with their markers, if the site has or had any."""
-    markers = query_markers(live, desired.owner)
+    markers = read_record(live, query_markers_key(desired.owner), desired.owner)
     if not markers and not any(key.kind == "query" for key in desired.forms):
         return
     for item in client.get(path("query")) or ():
@@ -358,8 +348,3 @@ def configure_autopilot(client: Client, size: int, *, check: bool) -> list[str]:
     if not check and client.write("PUT", endpoint, desired, cas=str(current["ModifyIndex"])) is False:
         raise Failed("the autopilot configuration was modified concurrently; rerun the deploy")
     return [f"set the autopilot minimum quorum to {size} servers"]
-
-
-def plan_keyring(client: Client, accepted: Sequence[str], former: Iterable[str]) -> list[keyring.KeyringRequest]:
-    """Return the requests that bring the gossip keyring up to date."""
-    return keyring.plan(client.get(path("operator/keyring")), accepted, former) if accepted else []

@@ -18,8 +18,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._consul.state im
     batches,
     history_operations,
     operation,
-    query_markers,
     query_markers_key,
+    read_record,
     with_bookkeeping,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -275,7 +275,8 @@ def test_managed_kv_prefixes_are_recorded() -> None:
 
 def test_modified_or_missing_query_markers_are_ignored() -> None:
     live = live_state(with_bookkeeping(desired(queries=EVERYTHING["queries"])))
-    assert list(query_markers(live, "north")) == ["db"]
-    live[query_markers_key("north")] = LiveObject({**live[query_markers_key("north")].form, "Value": "by hand"}, "1")
-    assert query_markers(live, "north") == {}
-    assert query_markers({}, "north") == {}
+    key = query_markers_key("north")
+    assert list(read_record(live, key, "north")) == ["db"]
+    live[key] = LiveObject({**live[key].form, "Value": "by hand"}, "1")
+    assert read_record(live, key, "north") == {}
+    assert read_record({}, key, "north") == {}
