@@ -55,8 +55,6 @@ problems:
   returned: always
 """
 
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import capacity, health
@@ -88,7 +86,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    params: dict[str, Any] = module.params
+    params = module.params
     client = elasticsearch.create_client(params)
     problems = until(lambda: find_problems(client, params["becomes"], check=module.check_mode), params["timeout"], 1)
     if problems:

@@ -85,7 +85,7 @@ def apply_state(client: elasticsearch.Client, params: dict[str, Any], *, check: 
     """Apply the requested state. Raises Failed."""
     name = params["name"]
     if params["state"] == "leaving":
-        return {"changed": removal.drain(client, name, list(params["members"]), params["timeout"], check=check)}
+        return {"changed": removal.drain(client, name, params["timeout"], check=check)}
     if params["state"] == "absent":
         return {
             "changed": not check and removal.finish_removal(client, name),

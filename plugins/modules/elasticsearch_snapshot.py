@@ -209,13 +209,12 @@ def take_initial_backup(
     module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings
 ) -> dict[str, Any]:
     """Take the initial snapshot in repositories that have none."""
-    existing = snapshots.snapshots_by_repository(client, settings, snapshots.cluster_uuid(client))
+    existing = snapshots.own_snapshots(client, settings)
     settings = replace(settings, repositories=[name for name, entries in existing.items() if not entries])
     if not settings.repositories:
         return {"changed": False, "repositories": {}}
-    for uuid, latest in {
-        snapshot.cluster: snapshot for snapshot in catalog.load(client, settings.repositories)[0]
-    }.items():
+    others = {snapshot.cluster: snapshot for snapshot in catalog.load(client, settings.repositories)[0]}
+    for uuid, latest in others.items():
         module.warn(
             f"elasticsearch: the repositories have snapshots of another cluster, {uuid} (latest: {latest}). If this "
             "cluster replaces it, restore it before applications write"
@@ -234,9 +233,7 @@ def assert_empty(module: AnsibleModule, _client: elasticsearch.Client, _settings
 
 def verify(_module: AnsibleModule, client: elasticsearch.Client, settings: snapshots.Settings) -> dict[str, Any]:
     """Check that all members can write to each repository, and that each has a recent snapshot."""
-    existing: dict[str, list[restic.StoredBackup] | str] = dict(
-        snapshots.snapshots_by_repository(client, settings, snapshots.cluster_uuid(client))
-    )
+    existing = snapshots.own_snapshots(client, settings)
     for name in settings.repositories:
         try:
             elasticsearch.write(client, f"{path('_snapshot', name)}/_verify", "POST")

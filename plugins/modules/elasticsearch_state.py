@@ -191,10 +191,9 @@ def reconcile(given: dict[str, Any], warn: Callable[[str], None], *, check: bool
             create_directories(given["repositories"])
         member = elasticsearch.serving(elasticsearch.views(client))[0]
         passwords = {user["name"]: user["password"] for user in given["users"] if user["password"] is not None}
-        changes, outdated = state.reconcile(
+        changes, reset_users = state.reconcile(
             client, member, desired, passwords, check=check, owner=given["owner"], seconds=given["timeout"]
         )
-        reset_users = list(outdated)
     else:
         changes = plan.plan(desired, {})
     steps = [*changes.steps, *(f"set the password of user {name}" for name in reset_users)]

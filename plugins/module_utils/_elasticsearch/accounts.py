@@ -6,14 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, path
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, state
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
     Client,
+    ignore_status,
     read,
     serving,
     views,
@@ -28,21 +29,15 @@ _FIELDS = ("roles", "full_name", "email", "metadata", "enabled")
 class Accounts:
     """Request bodies by path, and the users who are disabled."""
 
-    bodies: Mapping[str, Any]
+    bodies: Mapping[str, Any] = field(repr=False)  # they contain password hashes
     disabled: frozenset[str]
-
-    def __repr__(self) -> str:
-        return f"Accounts({len(self.bodies)})"  # the bodies contain password hashes
 
 
 def _read(client: Client, endpoint: str, body: object = None) -> Any:
     """Return the response, or an empty one if the security index does not exist yet."""
-    try:
+    with ignore_status(HTTPStatus.NOT_FOUND):
         return read(client, endpoint, body=body, method="POST" if body else "GET")
-    except Refused as error:
-        if error.status == HTTPStatus.NOT_FOUND:
-            return {}
-        raise
+    return {}
 
 
 def has_api_keys(client: Client) -> bool:
@@ -60,7 +55,7 @@ def save(client: Client) -> Accounts:
         user = hit["_source"]
         name = hit["_id"].removeprefix(f"{user['type']}-")
         if user["type"] == "user":
-            fields = {field: user[field] for field in _FIELDS if user.get(field) is not None}
+            fields = {key: user[key] for key in _FIELDS if user.get(key) is not None}
             bodies[path("_security", "user", name)] = {**fields, "password_hash": user["password"]}
             disabled |= set() if user["enabled"] else {name}
         elif user.get("password"):

@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.c
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: Passes the initial master nodes to the next start only. The unit then deletes the file.
 ENVIRONMENT = Path("/var/lib/holdfast/elasticsearch/first-start")
@@ -46,7 +46,7 @@ def detect_cluster(found: Mapping[str, View | str]) -> bool | str:
     )
 
 
-def cluster_exists(client: Client, seconds: float, clock: Clock = REAL) -> bool:
+def cluster_exists(client: Client, seconds: float) -> bool:
     """Whether a cluster exists. Raises Failed if that is still unknown after the timeout."""
     status: bool | str = ""
 
@@ -55,7 +55,7 @@ def cluster_exists(client: Client, seconds: float, clock: Clock = REAL) -> bool:
         status = detect_cluster(views(client))
         return status if isinstance(status, str) else ""
 
-    if reason := until(poll, seconds, 1, clock):
+    if reason := until(poll, seconds, 1):
         raise Failed(reason)
     return bool(status)
 
@@ -90,7 +90,7 @@ def bootstrap_cluster(unit: str, initial_masters: Sequence[str]) -> None:
             ENVIRONMENT.unlink()
 
 
-def wait_for_master(client: Client, name: str, seconds: float, clock: Clock = REAL) -> None:
+def wait_for_master(client: Client, name: str, seconds: float) -> None:
     """Wait until a member has a master. Raises Failed."""
 
     def poll() -> str:
@@ -99,7 +99,7 @@ def wait_for_master(client: Client, name: str, seconds: float, clock: Clock = RE
             return view
         return "" if view.master else f"{name} has not discovered a master"
 
-    if reason := until(poll, seconds, 1, clock):
+    if reason := until(poll, seconds, 1):
         raise Failed(
             f"{name} has not joined a cluster after {seconds:g} s: {reason}; see /var/log/elasticsearch on that host"
         )

@@ -11,9 +11,10 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, field
+from contextlib import contextmanager
+from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
 
@@ -36,7 +37,7 @@ _CONCURRENCY = 8
 class Client(members.Client):
     """A client for the members' REST APIs."""
 
-    def explain(self, status: int, text: str, method: str) -> str:  # noqa: ARG002 - the interface
+    def explain(self, status: int, text: str, method: str) -> str:
         """Extract the error message from an Elasticsearch JSON error response."""
         if status == HTTPStatus.UNAUTHORIZED:
             return "wrong user name or password"
@@ -44,7 +45,7 @@ class Client(members.Client):
             error = json.loads(text)["error"]
             return error if isinstance(error, str) else str(error["reason"])
         except (ValueError, LookupError, TypeError):
-            return f"HTTP {status}: {text[:500] or 'no reason given'}"
+            return super().explain(status, text, method)
 
 
 def create_client(given: Mapping[str, Any]) -> Client:
@@ -52,15 +53,22 @@ def create_client(given: Mapping[str, Any]) -> Client:
     return Client(given["members"], given["ca"], given["user"], given["password"])
 
 
+@contextmanager
+def ignore_status(*statuses: int) -> Iterator[None]:
+    """Suppress a refusal with one of these HTTP statuses."""
+    try:
+        yield
+    except Refused as error:
+        if error.status not in statuses:
+            raise
+
+
 def accepts_login(url: str, ca: str, user: str, password: str) -> bool:
     """Whether the member at a base URL accepts the credentials. Raises Failed on any other error."""
-    try:
+    with ignore_status(HTTPStatus.UNAUTHORIZED):
         Client({url: url}, ca, user, password).request_member(url, "/_security/_authenticate")
-    except Refused as error:
-        if error.status == HTTPStatus.UNAUTHORIZED:
-            return False
-        raise
-    return True
+        return True
+    return False
 
 
 @dataclass(frozen=True)
@@ -72,7 +80,7 @@ class View:
     """
 
     master: str = ""
-    nodes: frozenset[str] = field(default_factory=frozenset)
+    nodes: frozenset[str] = frozenset()
     never_joined: bool = False
 
 
@@ -91,11 +99,8 @@ def never_joined(report: Mapping[str, Any], member: str) -> bool:
 
 def get_view(client: Client, member: str) -> View:
     """Query one member for its view of the cluster. Raises Failed."""
-    try:
+    with ignore_status(HTTPStatus.SERVICE_UNAVAILABLE):
         return parse_view(client.request_member(member, "/_cluster/state/master_node,nodes?local=true"))
-    except Refused as error:
-        if error.status != HTTPStatus.SERVICE_UNAVAILABLE:
-            raise
     # The member has not discovered a master since it started.
     report = client.request_member(member, "/_health_report/master_is_stable", seconds=CLUSTER_TIMEOUT)
     return View(never_joined=never_joined(report, member))
@@ -107,11 +112,9 @@ def views(client: Client) -> dict[str, View | str]:
     def query(member: str) -> View | str:
         try:
             return get_view(client, member)
-        except Refused as refusal:
-            if refusal.status == HTTPStatus.UNAUTHORIZED:
+        except (Refused, Unreachable) as error:
+            if isinstance(error, Refused) and error.status == HTTPStatus.UNAUTHORIZED:
                 raise
-            return str(refusal)
-        except Unreachable as error:
             return str(error)
 
     with ThreadPoolExecutor(_CONCURRENCY) as pool:
@@ -140,7 +143,7 @@ def read(
             raise rest.UnreachableError(str(error)) from error
 
     try:
-        return rest.failover(list(client.members), attempt, idempotent=True, retry_for=retry_for, sleep=time.sleep)
+        return rest.failover(list(client.members), attempt, idempotent=True, retry_for=retry_for)
     except rest.UnavailableError as error:
         raise Failed(str(error)) from error
 
@@ -153,11 +156,9 @@ def write(client: Client, endpoint: str, method: str, body: object = None) -> No
     client.request_member(available[0], endpoint, method=method, body=body, seconds=CLUSTER_TIMEOUT)
 
 
-def write_with_retry(
-    client: Client, where: str, method: str, body: object = None, retry_for: float = ELECTION_TIMEOUT
-) -> None:
-    """Retry an idempotent write request until it succeeds. Raises Failed after the timeout."""
-    deadline = time.monotonic() + retry_for
+def write_with_retry(client: Client, where: str, method: str, body: object = None) -> None:
+    """Retry an idempotent write request until it succeeds. Raises Failed after ELECTION_TIMEOUT."""
+    deadline = time.monotonic() + ELECTION_TIMEOUT
     while True:
         try:
             return write(client, where, method, body)

@@ -12,22 +12,21 @@ An index that is configured without replicas does not count. It is unavailable w
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
     CLUSTER_TIMEOUT,
-    Client,
     View,
     serving,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import ALLOCATION, PRIMARIES_ONLY
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 #: Timeouts in seconds for a member to rejoin, and for re-enabling shard allocation.
 REJOIN_TIMEOUT, ALLOCATION_TIMEOUT = 300, 60
@@ -59,7 +58,8 @@ def parse_shards(rows: Sequence[Mapping[str, Any]]) -> list[Shard]:
     ]
 
 
-def _abbreviate(indices: set[str]) -> str:
+def abbreviate(indices: Collection[str]) -> str:
+    """List the first few indices in alphabetical order, for a message."""
     return ", ".join(sorted(indices)[:5]) + (f" and {len(indices) - 5} more" if len(indices) > 5 else "")
 
 
@@ -69,7 +69,7 @@ class State:
 
     views: Mapping[str, View | str]
     shards: Sequence[Shard] = ()
-    error: str = field(default="")
+    error: str = ""
 
     def _member_problem(self, name: str) -> str:
         view = self.views[name]
@@ -115,10 +115,11 @@ class State:
             for shard in self.shards
             if shard.member == name and shard.is_active and copies[shard.index, shard.number] == 1
         }
-        problems += [TransientReason(f"shards are initializing or relocating: {_abbreviate(moving)}")] if moving else []
-        return problems + (
-            [f"no other member has an active shard copy of {_abbreviate(unprotected)}"] if unprotected else []
-        )
+        if moving:
+            problems.append(TransientReason(f"shards are initializing or relocating: {abbreviate(moving)}"))
+        if unprotected:
+            problems.append(f"no other member has an active shard copy of {abbreviate(unprotected)}")
+        return problems
 
     def missing(self, name: str, before: State | None) -> list[str]:
         """Return why the member is not in sync: it must rejoin, and each shard must have as many copies as before."""
@@ -128,7 +129,7 @@ class State:
         current, previous = self.copies(), before.copies() if before else Counter()
         known = {(shard.index, shard.number) for shard in self.shards}
         behind = {shard[0] for shard, count in previous.items() if shard in known and current[shard] < count}
-        return [f"{name} has not caught up with {_abbreviate(behind)}"] if behind else []
+        return [f"{name} has not caught up with {abbreviate(behind)}"] if behind else []
 
 
 class Adapter:
@@ -137,9 +138,9 @@ class Adapter:
     units = frozenset(("elasticsearch.service",))
     leaders = False
 
-    def __init__(self, client: Client, clock: Clock = REAL) -> None:
-        """Store the client and the clock."""
-        self.client, self.clock = client, clock
+    def __init__(self, options: Mapping[str, Any]) -> None:
+        """Create the client from the `guard` option."""
+        self.client = elasticsearch.create_client({**options["access"], "members": options["members"]})
 
     def load(self) -> State:
         """Query all members for the cluster state."""
@@ -165,7 +166,7 @@ class Adapter:
         try:
             self.prepare(name)
             yield
-            until(lambda: self.load()._member_problem(name), REJOIN_TIMEOUT, 1, self.clock)  # noqa: SLF001
+            until(lambda: self.load()._member_problem(name), REJOIN_TIMEOUT, 1)  # noqa: SLF001
         finally:
             self.resume()
 
@@ -174,16 +175,11 @@ class Adapter:
         if others := [member for member in self.client.members if member != name]:
             self._set_allocation(others, PRIMARIES_ONLY)
             with suppress(Failed):  # the flush only speeds up recovery
-                self._on_any_member(
-                    others,
-                    lambda member: self.client.request_member(
-                        member, "/_flush", method="POST", seconds=CLUSTER_TIMEOUT
-                    ),
-                )
+                self._request_any(others, "/_flush", method="POST", seconds=CLUSTER_TIMEOUT)
 
     def resume(self) -> None:
         """Allow the allocation of replicas again."""
-        if reason := until(self._enable_allocation, ALLOCATION_TIMEOUT, 1, self.clock):
+        if reason := until(self._enable_allocation, ALLOCATION_TIMEOUT, 1):
             raise Failed(
                 f"{reason}. Missing replicas are not allocated until {ALLOCATION} is reset to all: "
                 "rerun `holdfast deploy`"
@@ -197,25 +193,16 @@ class Adapter:
         return ""
 
     def _set_allocation(self, members: Sequence[str], value: str | None) -> None:
-        body = {"persistent": {ALLOCATION: value}}
-        self._on_any_member(
-            members, lambda member: self.client.request_member(member, "/_cluster/settings", method="PUT", body=body)
-        )
+        self._request_any(members, "/_cluster/settings", method="PUT", body={"persistent": {ALLOCATION: value}})
 
-    def _on_any_member(self, members: Sequence[str], act: Callable[[str], object]) -> None:
-        """Try the action on each member until it succeeds. Raises Failed with all errors."""
+    def _request_any(self, members: Sequence[str], endpoint: str, **request: Any) -> None:
+        """Try the request on each member until it succeeds. Raises Failed with all errors."""
         errors = []
         for member in members:
             try:
-                act(member)
+                self.client.request_member(member, endpoint, **request)
             except Failed as error:
                 errors.append(str(error))
             else:
                 return
         raise Failed("; ".join(errors))
-
-
-def create_adapter(options: Mapping[str, Any]) -> Adapter:
-    """Create the adapter from the `guard` option."""
-    access = options["access"]
-    return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]))

@@ -24,6 +24,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
     ELECTION_TIMEOUT,
     Client,
+    ignore_status,
     read,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import fingerprint
@@ -96,15 +97,10 @@ def get_key_info(
 
     Raises Failed if no member responds within the timeout (in seconds).
     """
-    try:
-        info: dict[str, Any] = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", retry_for)[
-            "api_keys"
-        ][0]
-    except Refused as error:
-        if error.status == HTTPStatus.UNAUTHORIZED:
-            return None
-        raise
-    return info
+    with ignore_status(HTTPStatus.UNAUTHORIZED):
+        response = read(ApiKeyClient(members, ca, key), f"{API_KEY_PATH}?id={key['id']}", retry_for)
+        return dict(response["api_keys"][0])
+    return None
 
 
 class Keys:

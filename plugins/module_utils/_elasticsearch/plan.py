@@ -172,23 +172,14 @@ def remove_exclusion(value: str | None) -> str | None:
     return (value or "").partition(REMOVAL_MARKER)[0].rstrip(",") or None
 
 
-def _meta(live: Objects, place: Key) -> Mapping[str, Any]:
-    meta: Mapping[str, Any] = live.get(place, {}).get("_meta", {"format": 1, "objects": []})
-    if meta["format"] != 1:
-        raise Failed(
-            f"the cluster's component template {place[1]} has format {meta['format']}: a newer Holdfast wrote it"
-        )
-    return meta
-
-
 def read_ledger(live: Objects, place: Key = LEDGER_KEY) -> ledger.Ledger:
     """Return the previously declared objects with their declared and stored fingerprints."""
-    return ledger.load(_meta(live, place), place[1], width=2)
+    return ledger.load(live.get(place, {}).get("_meta"), f"the cluster's component template {place[1]}", width=2)
 
 
 def read_password_digests(live: Objects, place: Key = LEDGER_KEY) -> dict[str, str]:
     """Return the digests of the verified passwords, by user."""
-    return dict(_meta(live, place).get("seals", {}))
+    return dict(live.get(place, {}).get("_meta", {}).get("seals", {}))
 
 
 def password_digest(held: str, password: str) -> str:

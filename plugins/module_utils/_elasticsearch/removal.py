@@ -9,7 +9,7 @@ exclusion contains a marker, so that the next deployment can clean up after an i
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -33,7 +33,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
     remove_exclusion,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 VOTING_EXCLUSIONS = "/_cluster/voting_config_exclusions"
 #: Seconds to wait for the cluster to notice that a member has stopped.
@@ -118,12 +118,12 @@ def _exclude(client: Client, value: str | None) -> None:
     write_with_retry(client, "/_cluster/settings", "PUT", {"persistent": {EXCLUDED: value}})
 
 
-def drain(client: Client, name: str, known: Sequence[str], seconds: float, *, check: bool, clock: Clock = REAL) -> bool:
+def drain(client: Client, name: str, seconds: float, *, check: bool) -> bool:
     """Relocate a member's shards and exclude it from voting. Return whether there was anything to do.
 
-    known: the declared members. Raises Failed after rolling back the exclusions.
+    The client has the declared members. Raises Failed after rolling back the exclusions.
     """
-    cluster = members(client)
+    cluster, known = members(client), client.members
     present = name in cluster.roles
     absent_id = cluster.absent_voter() if {*known} - {name} <= cluster.roles.keys() and not present else ""
     if not present and name not in known:
@@ -147,15 +147,13 @@ def drain(client: Client, name: str, known: Sequence[str], seconds: float, *, ch
         return pending_relocations(client, name) if present else []
 
     try:
-        remaining = until(poll, seconds, 2, clock)
-        if node_id in cluster.voters and not remaining:
+        if remaining := until(poll, seconds, 2):
+            raise Failed(f"{name} cannot be removed yet: {remaining[0]} after {seconds:g} s")  # noqa: TRY301
+        if node_id in cluster.voters:
             write_with_retry(client, f"{VOTING_EXCLUSIONS}?node_ids={node_id}", "POST")
     except BaseException:
         clear_exclusions(client)
         raise
-    if remaining:
-        clear_exclusions(client)
-        raise Failed(f"{name} cannot be removed yet: {remaining[0]} after {seconds:g} s")
     return True
 
 
@@ -169,19 +167,11 @@ def clear_exclusions(client: Client) -> bool:
     return True
 
 
-def finish_removal(client: Client, name: str, clock: Clock = REAL) -> bool:
+def finish_removal(client: Client, name: str) -> bool:
     """Wait for a member to leave, and always clear the exclusions. Raises Failed if it is still running."""
-
-    def poll() -> str:
-        return (
-            f"{name} is still running: stop it first, or disconnect its host permanently"
-            if name in members(client).roles
-            else ""
-        )
-
     try:
-        if reason := until(poll, LEAVE_TIMEOUT, 1, clock):
-            raise Failed(reason)
+        if until(lambda: name if name in members(client).roles else "", LEAVE_TIMEOUT, 1):
+            raise Failed(f"{name} is still running: stop it first, or disconnect its host permanently")
     finally:
         changed = clear_exclusions(client)
     return changed

@@ -27,6 +27,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.c
     write,
     write_with_retry,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import abbreviate
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.health import INDEX
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
@@ -75,10 +76,6 @@ class Plan:
     notes: Sequence[str] = ()
 
 
-def _abbreviate(names: Sequence[str]) -> str:
-    return ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
-
-
 def plan(request: RestoreRequest, snapshot: Snapshot, cluster: Cluster) -> Plan:
     """Decide what to restore. Raises Failed if a requested index exists, or if the snapshot has nothing to restore."""
     selected = [
@@ -90,7 +87,7 @@ def plan(request: RestoreRequest, snapshot: Snapshot, cluster: Cluster) -> Plan:
     selective = bool(request.names or request.prefix)
     if existing and selective:
         raise Failed(
-            f"nothing was restored: {_abbreviate([request.prefix + name for name in existing])} exists. "
+            f"nothing was restored: {abbreviate([request.prefix + name for name in existing])} exists. "
             "Delete it first, or restore under another name with elasticsearch_restore_prefix"
         )
     if not selected and request.global_state != "always":
@@ -114,7 +111,7 @@ def plan(request: RestoreRequest, snapshot: Snapshot, cluster: Cluster) -> Plan:
             "restore them too, add -e elasticsearch_restore_global_state=always"
         )
     if existing and snapshot.cluster != cluster.uuid:
-        notes.append(f"not restored, because the cluster has indices with the same names: {_abbreviate(existing)}")
+        notes.append(f"not restored, because the cluster has indices with the same names: {abbreviate(existing)}")
     if selective:
         notes.append(
             "the restored indices have no lifecycle policy, because it could delete them immediately due to their "
@@ -128,7 +125,7 @@ def _global_state_conflict(snapshot: Snapshot, cluster: Cluster) -> str:
     if snapshot.cluster == cluster.uuid:
         return "this cluster has its own, newer ones"
     if data := sorted(filter(is_data, cluster.names)):
-        return f"this cluster already has indices ({_abbreviate(data)})"
+        return f"this cluster already has indices ({abbreviate(data)})"
     return "this cluster already has API keys" if cluster.api_keys else ""
 
 
@@ -184,12 +181,12 @@ def _start(client: Client, copy: StoredBackup, planned: Plan, prefix: str) -> No
 def _await(client: Client, names: Sequence[str]) -> None:
     if pending := _unavailable(client, names, RECOVERY_START_TIMEOUT):
         raise Failed(
-            f"{len(pending)} of {len(names)} indices were not restored: {_abbreviate(pending)}. GET "
+            f"{len(pending)} of {len(names)} indices were not restored: {abbreviate(pending)}. GET "
             "_cluster/allocation/explain gives the reason. Delete them before you restore again"
         )
 
 
-def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str = "") -> int:
+def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str) -> int:
     """Run a restore plan, wait until the indices are available, and return the document count. Raises Failed."""
     names = [prefix + name for name in found.names]
     saved = accounts.save(client) if found.global_state else None
@@ -204,7 +201,7 @@ def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str = "") -
     # An interrupted restore, or the loss of a member, leaves indices that exist and cannot be read.
     if broken := _unavailable(client, found.left, 10):
         raise Failed(
-            f"{len(names)} indices were restored, but not {_abbreviate(broken)}: the cluster has them with unassigned "
+            f"{len(names)} indices were restored, but not {abbreviate(broken)}: the cluster has them with unassigned "
             "primary shards. Start the members that hold them, or delete them and restore again"
         )
     rows = read(client, "/_cat/indices?format=json&h=index,docs.count&expand_wildcards=all")

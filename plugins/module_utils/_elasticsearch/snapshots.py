@@ -89,17 +89,15 @@ def successful_snapshots(repository: str, entries: Sequence[Mapping[str, Any]]) 
     ]
 
 
-def snapshots_by_repository(
-    client: Client, settings: Settings, cluster: str = ""
-) -> dict[str, list[StoredBackup] | str]:
-    """Return each repository's snapshots, optionally of one cluster only, or the error from reading it."""
+def own_snapshots(client: Client, settings: Settings) -> dict[str, list[StoredBackup] | str]:
+    """Return each repository's snapshots of the running cluster, or the error from reading it."""
+    cluster = cluster_uuid(client)
     result: dict[str, list[StoredBackup] | str] = {}
     for name in settings.repositories:
         try:
             entries = list_snapshots(client, name)
-            result[name] = successful_snapshots(
-                name, [entry for entry in entries if cluster in ("", entry["metadata"][METADATA_KEY]["cluster"])]
-            )
+            own = [entry for entry in entries if entry["metadata"][METADATA_KEY]["cluster"] == cluster]
+            result[name] = successful_snapshots(name, own)
         except Failed as error:
             result[name] = str(error)
     return result

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 import secrets
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from http import HTTPStatus
@@ -20,6 +20,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.c
     CLUSTER_TIMEOUT,
     Client,
     accepts_login,
+    ignore_status,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
     KINDS,
@@ -28,7 +29,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.p
     Objects,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger, run
 from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change
 
@@ -100,11 +100,8 @@ def password_digests(client: Client, member: str, passwords: Mapping[str, str]) 
 
 def revoke_keys(client: Client, member: str, user: str) -> None:
     """Invalidate all API keys of a user."""
-    try:
+    with ignore_status(HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
         _send(client, member, "DELETE", keys.API_KEY_PATH, {"username": user})
-    except Refused as error:
-        if error.status not in (HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND):  # there are none
-            raise
 
 
 @contextmanager
@@ -172,12 +169,9 @@ def _write(client: Client, member: str, planned: rules.Plan, passwords: Mapping[
             _send(client, member, "PUT", rules.object_path(change.key), body)
 
     def delete(change: Change[Key]) -> None:
-        try:
-            with _revoking_keys(client, member, change.key[1] if change.key[0] == "users" else ""):
-                _send(client, member, "DELETE", rules.object_path(change.key))
-        except Refused as error:
-            if error.status != HTTPStatus.NOT_FOUND:
-                raise
+        user = change.key[1] if change.key[0] == "users" else ""
+        with ignore_status(HTTPStatus.NOT_FOUND), _revoking_keys(client, member, user):
+            _send(client, member, "DELETE", rules.object_path(change.key))
 
     def label(change: Change[Key]) -> str:
         return f"cannot remove {change.name}" if change.desired is None else change.name
@@ -226,8 +220,7 @@ def reconcile(
     check: bool = False,
     owner: str = "",
     seconds: float = CLUSTER_TIMEOUT,
-    clock: Clock = REAL,
-) -> tuple[rules.Plan, Sequence[str]]:
+) -> tuple[rules.Plan, list[str]]:
     """Apply the desired state, and return the plan and the users whose password was set. Raises Failed.
 
     passwords: of the enabled users. owner: the service that declares the objects, if not Elasticsearch itself.
@@ -253,4 +246,4 @@ def reconcile(
                 _send(client, member, "PUT", endpoint, {"password": passwords[name]})
             _update_ledger(client, member, wanted, passwords, place)
 
-    return run.converge_within(seconds, plan, send, _is_transient, clock)[:2]
+    return run.converge_within(seconds, plan, send, _is_transient)[:2]

@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, Unreachable
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, logins
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import hooks, keys
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.keys import (
     Keys,
     declared_metadata,
@@ -240,4 +240,4 @@ def test_login_check_fails_for_an_expiring_or_rejected_key(
     monkeypatch.setattr(keys, "get_key_info", lambda *_: fields and {**fields, "name": "x"})
     login = Login("elasticsearch_key", "", ("h",), 9200, "", "/ca")
     with pytest.raises(Failed, match=message) if message else nullcontext():
-        logins.log_in_with_key(login, "h", "x", "encoded")
+        hooks.log_in_with_key(login, "h", "x", "encoded")

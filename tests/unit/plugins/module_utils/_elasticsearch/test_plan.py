@@ -145,7 +145,7 @@ def test_invalid_declaration_error_names_the_variable(declared: dict[str, Any], 
 
 
 def test_newer_ledger_format_is_refused() -> None:
-    with pytest.raises(Failed, match="has format 2: a newer Holdfast wrote it"):
+    with pytest.raises(Failed, match="has format 2: a newer version of Holdfast wrote it"):
         rules.plan({}, {LEDGER_KEY: {"_meta": {"format": 2}}})
 
 
