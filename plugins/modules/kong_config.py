@@ -115,6 +115,7 @@ kept:
 """
 
 import json
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -129,6 +130,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kong import api, dbless, hybrid, planner
 
+ERRORS = (Failed, OSError, FailedError, UnreachableError)
+
 
 def desired_config(given: dict[str, Any]) -> bytes:
     """Return the desired configuration of this member."""
@@ -136,38 +139,28 @@ def desired_config(given: dict[str, Any]) -> bytes:
     return hybrid.add_marker(text) if given["role"] == "control_plane" else text
 
 
-def data_plane_problems(client: Client, text: bytes) -> list[str]:
-    """Return why a data plane does not have the declared configuration."""
-    try:
-        return [reason] if (reason := hybrid.sync_problem(client, text)) else []
-    except (UnreachableError, FailedError) as error:
-        return [str(error)]
-
-
-def verify(client: Client, text: bytes, role: str, *, database: bool) -> list[str]:
-    """Verify the configuration and the upstreams, and return the problems."""
+def verify(client: Client, text: bytes, given: dict[str, Any]) -> list[str]:
+    """Return why Kong does not have the declared configuration and, with state=verified, its unhealthy upstreams."""
     mismatch = "Kong's running configuration differs from the declared one"
     try:
-        if role == "data_plane":
-            if reasons := data_plane_problems(client, text):
-                return reasons
-        elif database:
+        if given["role"] == "data_plane":
+            if reason := hybrid.sync_problem(client, text):
+                return [reason]
+        elif given["database"]:
             if steps := planner.plan(json.loads(text), api.fetch_entities(client)).steps:
                 return [f"{mismatch}: {', '.join(dict.fromkeys(step.name for step in steps))}"]
         elif dbless.loaded_hash(client) != dbless.config_hash(text):
             return [mismatch]
         # A control plane runs no health checks, so it does not know the state of the targets.
-        return (
-            [f"no healthy target for upstream {name}" for name in dbless.unhealthy_upstreams(client, text)]
-            if role != "control_plane"
-            else []
-        )
+        if given["role"] == "control_plane" or given["state"] != "verified":
+            return []
+        return [f"no healthy target for upstream {name}" for name in dbless.unhealthy_upstreams(client, text)]
     except (UnreachableError, FailedError) as error:
         return [str(error)]
 
 
 def load_dbless(client: Client, given: dict[str, Any], *, check: bool) -> bool:
-    """Load the file into a DB-less Kong, and return whether the configuration changed. Raises Failed."""
+    """Load the file into a DB-less Kong, and return whether the configuration changed. Raises one of ERRORS."""
     if check and given["changes"]:
         return True
     text = Path(given["path"]).read_bytes()
@@ -175,29 +168,23 @@ def load_dbless(client: Client, given: dict[str, Any], *, check: bool) -> bool:
         # A reload returns before new listeners are open, and a former data plane had none.
         if dbless.loaded_hash(client, 0 if check else given["timeout"]) == dbless.config_hash(text):
             return False
-    except UnreachableError as error:
+    except UnreachableError:
         if check:  # Kong is down, and reads the file when it starts
             return False
-        raise Failed(str(error)) from error
-    except FailedError as error:
-        raise Failed(str(error)) from error
+        raise
     if not check:
         dbless.load(client, text, given["timeout"])
     return True
 
 
 def sync_database(module: AnsibleModule, client: Client) -> None:
-    """Sync a database-backed Kong to the file, and exit the module. Raises Failed."""
+    """Sync a database-backed Kong to the file, and exit the module. Raises one of ERRORS."""
     params, plan = module.params, planner.Plan([], [], {})
     if not module.check_mode:
         plan = api.sync(client, desired_config(params), params["timeout"])
     elif not params["changes"]:
-        try:
+        with suppress(UnreachableError):  # Kong is down, so assume that its database is unchanged
             plan = planner.plan(json.loads(desired_config(params)), api.fetch_entities(client))
-        except UnreachableError:  # Kong is down, so assume that its database is unchanged
-            pass
-        except FailedError as error:
-            raise Failed(str(error)) from error
     if plan.others:
         module.warn(f"kong: these entities are not declared and were kept: {', '.join(plan.others)}")
     if plan.kept:
@@ -231,18 +218,16 @@ def main() -> None:
     client = client_class(
         [params["url"]], ca_path=params["ca"], client_cert=params["certificate"], client_key=params["key"]
     )
-    role, problems = params["role"], list[str]()
+    problems: list[str] = []
     try:
-        if params["state"] == "present" and role != "data_plane":
+        if params["state"] == "present" and params["role"] != "data_plane":
             if params["database"]:
                 sync_database(module, client)
             module.exit_json(changed=load_dbless(client, params, check=module.check_mode))
-        if params["state"] == "verified":
+        if params["state"] == "verified" or not module.check_mode:
             text = desired_config(params)
-            problems = until(lambda: verify(client, text, role, database=params["database"]), params["timeout"], 1)
-        elif not module.check_mode:
-            problems = until(lambda: data_plane_problems(client, desired_config(params)), params["timeout"], 1)
-    except (Failed, OSError) as error:
+            problems = until(lambda: verify(client, text, params), params["timeout"], 1)
+    except ERRORS as error:
         module.fail_json(msg=f"kong: {error}")
     if problems:
         module.fail_json(msg=f"kong: {'; '.join(problems)}", problems=problems)

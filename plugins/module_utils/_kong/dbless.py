@@ -41,7 +41,7 @@ def config_hash(text: bytes) -> str:
 def loaded_hash(client: Client, seconds: float = 0, clock: Clock = REAL) -> str:
     """Return the hash of the loaded configuration, which is all zeros if none is loaded.
 
-    seconds: how long to wait for the Admin API to accept connections. Raises AbsentError or FailedError.
+    seconds: how long to wait for the Admin API to accept connections. Raises UnreachableError or FailedError.
     """
     deadline = clock.now() + seconds
     while True:
@@ -56,7 +56,7 @@ def loaded_hash(client: Client, seconds: float = 0, clock: Clock = REAL) -> str:
 def load(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> None:
     """Load a configuration into Kong, which applies it atomically.
 
-    Raises Failed, with any credentials in Kong's error masked.
+    Raises UnreachableError, or Failed with any credentials in Kong's error masked.
     """
     deadline = clock.now() + seconds
     body = {"config": text.decode()}
@@ -72,8 +72,6 @@ def load(client: Client, text: bytes, seconds: float, clock: Clock = REAL) -> No
         except ResponseLostError as error:
             _wait_until_loaded(client, text, str(error), deadline - clock.now(), clock)
             return
-        except UnreachableError as error:
-            raise Failed(str(error)) from error
         else:
             return
 
@@ -92,7 +90,7 @@ def _wait_until_loaded(client: Client, text: bytes, why: str, seconds: float, cl
 
 
 def unhealthy_upstreams(client: Client, text: bytes) -> Iterator[str]:
-    """Yield the names of the upstreams that have no healthy target. Raises AbsentError or FailedError."""
+    """Yield the names of the upstreams that have no healthy target. Raises UnreachableError or FailedError."""
     upstreams: list[Mapping[str, Any]] = json.loads(text).get("upstreams", [])
     for name in (str(upstream["name"]) for upstream in upstreams):
         path = f"/upstreams/{quote(name, safe='')}/health?balancer_health=1"

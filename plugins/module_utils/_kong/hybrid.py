@@ -27,7 +27,7 @@ def add_marker(text: bytes) -> bytes:
 
 
 def sync_problem(client: Client, text: bytes) -> str:
-    """Return why a data plane is out of sync, or an empty string. Raises AbsentError or FailedError."""
+    """Return why a data plane is out of sync, or an empty string. Raises UnreachableError or FailedError."""
     try:
         targets = client.request(client.urls[0], f"/upstreams/{MARKER_UPSTREAM}/targets")["data"]
     except FailedError as error:

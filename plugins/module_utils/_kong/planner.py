@@ -109,15 +109,12 @@ def flatten(document: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
         entities[kind].append({**fields, **owner})
         name = str(entity.get(KINDS[kind].key[0]))
         for child_kind in (other for other in KINDS if other in entity):
-            if (
-                kind in _PARENT_FIELDS
-                and isinstance(entity[child_kind], list)
-                and all(isinstance(item, dict) for item in entity[child_kind])
-            ):
-                for item in entity[child_kind]:
+            children = entity[child_kind]
+            if kind in _PARENT_FIELDS and isinstance(children, list) and all(isinstance(one, dict) for one in children):
+                for item in children:
                     collect(child_kind, item, {_PARENT_FIELDS[kind]: name})
             else:
-                entities[kind][-1][child_kind] = entity[child_kind]  # a service's ca_certificates, which are IDs
+                entities[kind][-1][child_kind] = children  # a service's ca_certificates, which are IDs
 
     for kind in (item for item in KINDS if item in document):
         for item in document[kind]:
