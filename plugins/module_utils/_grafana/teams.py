@@ -56,7 +56,7 @@ def permissions_match(there: Iterable[Mapping[str, Any]], wanted: Iterable[Mappi
 def reconcile(client: Client, teams: Teams, *, check: bool) -> list[str]:
     """Reconcile teams and folders and return the steps. Undeclared teams and folders are left unchanged.
 
-    Raises UnavailableError, AbsentError and FailedError.
+    Raises UnavailableError, UnreachableError and FailedError.
     """
     url = client.urls[0]
 

@@ -68,26 +68,20 @@ def format_streams(streams: Iterable[Mapping[str, Any]], last: int) -> list[str]
     """Format the latest log records of a response, oldest first."""
     records = [(int(value[0]), value[1], stream["stream"]) for stream in streams for value in stream["values"]]
     records.sort(key=lambda line: line[0])
-    return [
-        format_record(
-            {
-                **labels,
-                "@timestamp": datetime.fromtimestamp(at / 1e9, timezone.utc).isoformat(timespec="microseconds"),
-                "message": text,
-            }
-        )
-        for at, text, labels in records[-last:]
-    ]
+    lines = []
+    for at, text, labels in records[-last:]:
+        timestamp = datetime.fromtimestamp(at / 1e9, timezone.utc).isoformat(timespec="microseconds")
+        lines.append(format_record({**labels, "@timestamp": timestamp, "message": text}))
+    return lines
 
 
 def _request(client: rest.Client, endpoint: str, **options: object) -> Any:
     """Query the members in turn until one responds. Raises Failed."""
     try:
-        return client.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", retry_for=10, timeout=60)[1]["data"][
-            "result"
-        ]
+        response = client.first(f"/loki/api/v1/{endpoint}?{urlencode(options)}", retry_for=10, timeout=60)[1]
     except rest.UnavailableError as error:
         raise Failed(str(error)) from error
+    return response["data"]["result"]
 
 
 def search(client: rest.Client, params: Mapping[str, Any]) -> list[str]:
