@@ -30,7 +30,7 @@ __consul_own_files:
 # This host, and the connection to the cluster.
 __consul_self: "{{ consul_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __consul_names: "{{ consul_members | map(attribute='name') }}"
-__consul_urls: "{{ dict(__consul_names | zip(consul_members | holdfast.platform.endpoints(consul_https_port))) }}"
+__consul_urls: "{{ dict(consul_members | map(attribute='name') | zip(consul_members | holdfast.platform.endpoints(consul_https_port))) }}"
 __consul_access:
   members: "{{ __consul_urls }}"
   ca: "{{ __consul_pki }}/ca.crt"

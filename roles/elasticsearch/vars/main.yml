@@ -54,11 +54,11 @@ __elasticsearch_own_files:
 
 # Writable snapshot repositories, and the shared directories.
 __elasticsearch_repositories: "{{ elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories') }}"
-__elasticsearch_readonly_repositories: >-
-  {{ (__elasticsearch_repositories | dict2items | selectattr('value.type', 'equalto', 'url') | map(attribute='key'))
-  + (__elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
-     | selectattr('value.settings.readonly', 'in', [true, 'true']) | map(attribute='key')) }}
-__elasticsearch_backup_repositories: "{{ __elasticsearch_repositories | reject('in', __elasticsearch_readonly_repositories) | sort }}"
+__elasticsearch_backup_repositories: >-
+  {{ __elasticsearch_repositories | dict2items | rejectattr('value.type', 'equalto', 'url')
+  | reject('in', __elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
+                 | selectattr('value.settings.readonly', 'in', [true, 'true']))
+  | map(attribute='key') | sort }}
 __elasticsearch_backups: "{{ __elasticsearch_backup_repositories | length > 0 }}"
 __elasticsearch_shared: >-
   {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
@@ -84,13 +84,14 @@ __elasticsearch_backup_declared:
 
 __elasticsearch_names: "{{ elasticsearch_members | map(attribute='name') }}"
 __elasticsearch_self: "{{ elasticsearch_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
-__elasticsearch_urls: "{{ dict(__elasticsearch_names | zip(elasticsearch_members | holdfast.platform.endpoints(elasticsearch_http_port))) }}"
+__elasticsearch_urls: >-
+  {{ dict(elasticsearch_members | map(attribute='name') | zip(elasticsearch_members | holdfast.platform.endpoints(elasticsearch_http_port))) }}
 __elasticsearch_zones: "{{ elasticsearch_members | map(attribute='zone') | unique | sort }}"
 
 # Master-eligible members. A host that does not set elasticsearch_node_roles has the default roles, which include master.
 __elasticsearch_own_roles: "{{ lookup('holdfast.platform.of_hosts', *__elasticsearch_names, variable='elasticsearch_node_roles') }}"
-__elasticsearch_non_masters: "{{ __elasticsearch_own_roles | dict2items | rejectattr('value', 'contains', 'master') | map(attribute='key') }}"
-__elasticsearch_masters: "{{ __elasticsearch_names | difference(__elasticsearch_non_masters) }}"
+__elasticsearch_masters: >-
+  {{ __elasticsearch_names | difference(__elasticsearch_own_roles | dict2items | rejectattr('value', 'contains', 'master') | map(attribute='key')) }}
 
 # Default settings, the inventory's overrides, and reserved settings that cannot be overridden.
 __elasticsearch_settings: >-
