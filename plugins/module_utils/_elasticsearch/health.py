@@ -144,6 +144,8 @@ def probe(client: Client, members: Sequence[str], *, replicated: bool = True) ->
 
     replicated: whether a replica has to store the document too.
     """
+    if not members:
+        return ["no Elasticsearch member has a master"]
     errors = []
     for writer, reader in zip(members, [*members[1:], members[0]]):
         timestamp = f"{time.time():.6f}"

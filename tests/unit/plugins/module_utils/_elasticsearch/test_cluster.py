@@ -197,6 +197,10 @@ def test_interrupted_restart_or_removal_is_reported() -> None:
     ]
 
 
+def test_write_probe_reports_a_cluster_without_a_master() -> None:
+    assert health.probe(SimpleNamespace(), []) == ["no Elasticsearch member has a master"]
+
+
 def test_mixed_versions_are_reported() -> None:
     nodes = {"nodes": {"1": {"version": "8.19.21"}, "2": {"version": "8.11.0"}}}
     assert health.mixed_versions(nodes) == ["the members run different versions: 8.11.0, 8.19.21"]
