@@ -80,17 +80,13 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import ca_rotation, serving, trust
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def publish_ca_bundle(module: AnsibleModule, trusted: str) -> None:
     """Publish this control plane node's CA bundle to pods, and exit the module."""
     params, check = module.params, module.check_mode
-    client = Client(read_kubeconfig(params["kubeconfig"]))
+    client = connect(params["kubeconfig"])
     workloads, unmanaged = ca_rotation.publish(client, trusted, params["timeout"], check=check)
     if unmanaged:
         module.warn(
@@ -123,7 +119,7 @@ def main() -> None:
         elif module.check_mode:
             module.exit_json(changed=False)
         elif state == "served":
-            client = Client(read_kubeconfig(params["kubeconfig"]))
+            client = connect(params["kubeconfig"])
             serving.require_certificates(client, trust.signing_ca(trusted), params["nodes"], params["timeout"])
         else:
             problems = ca_rotation.trust_problems(

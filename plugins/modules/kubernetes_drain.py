@@ -82,11 +82,7 @@ nodes:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.drain import Node
 
 
@@ -105,7 +101,7 @@ def main() -> None:
     )
     params, check = module.params, module.check_mode
     try:
-        client = Client(read_kubeconfig(params["kubeconfig"]))
+        client = connect(params["kubeconfig"])
         nodes = [Node(client, name, params["kubeconfig"]) for name in params["nodes"]]
         if params["state"] == "released":
             why = params["why"] if params["match_why"] else ""

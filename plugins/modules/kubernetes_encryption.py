@@ -66,11 +66,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client as Etcd
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import encryption as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def main() -> None:
@@ -95,7 +91,7 @@ def main() -> None:
             counts = rules.count_by_key(rules.stored_secrets(etcd))
             changed = bool(set(counts) - {rules.write_key_name()})
             if changed and not module.check_mode:
-                counts = rules.reencrypt(Client(read_kubeconfig(params["kubeconfig"])), etcd)
+                counts = rules.reencrypt(connect(params["kubeconfig"]), etcd)
             result = {"changed": changed, "encrypted": dict(counts)}
     except (Failed, OSError) as error:
         module.fail_json(msg=str(error))

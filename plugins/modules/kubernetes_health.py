@@ -67,11 +67,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def main() -> None:
@@ -87,7 +83,7 @@ def main() -> None:
     )
     params = module.params
     try:
-        client = Client(read_kubeconfig(params["kubeconfig"]))
+        client = connect(params["kubeconfig"])
         results = rules.collect(client, params["nodes"], params["servers"], params["dns"], metrics=params["metrics"])
         problems = rules.find_problems(params["nodes"], results, metrics=params["metrics"])
     except Failed as failure:

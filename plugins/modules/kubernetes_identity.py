@@ -56,11 +56,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def main() -> None:
@@ -71,7 +67,7 @@ def main() -> None:
     identities, version = {}, ""
     try:
         if not module.check_mode:
-            cluster = kubernetes_kubeadm.uploaded_config(Client(read_kubeconfig(module.params["kubeconfig"])))
+            cluster = kubernetes_kubeadm.uploaded_config(connect(module.params["kubeconfig"]))
             version, kubeadm = kubernetes_kubeadm.version_of(cluster), kubernetes_kubeadm.Kubeadm(cluster)
             identities = {name: kubeadm.issue_node_credentials(name) for name in module.params["nodes"]}
     except Failed as failure:

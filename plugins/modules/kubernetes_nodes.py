@@ -87,7 +87,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     ARGUMENTS,
     Client,
-    read_kubeconfig,
+    Object,
+    connect,
 )
 
 
@@ -107,10 +108,10 @@ def main() -> None:
         if check and not Path(params["kubeconfig"]).is_file():
             names = sorted(desired)
             module.exit_json(changed=bool(names), nodes=names, absent=names, approved=[], undecided={})
-        client = Client(read_kubeconfig(params["kubeconfig"]))
+        client = connect(params["kubeconfig"])
     except Failed as failure:
         module.fail_json(str(failure))
-    changed: dict[str, tuple[applyset.Object, applyset.Object]] = {}
+    changed: dict[str, tuple[Object, Object]] = {}
     absent, problems = [], []
     for name, spec in desired.items():
         try:
@@ -152,7 +153,7 @@ def _approve_certificates(module: AnsibleModule, client: Client) -> serving.Appr
         return serving.probe_kubelets(declared_nodes, client.access.ca)
 
     approval = serving.approve_and_wait(
-        serving.client_requester(client), probe, params["identities"], params["wait"], check=module.check_mode
+        client.request_unless_stale, probe, params["identities"], params["wait"], check=module.check_mode
     )
     for request, reason in approval.pending.items():
         module.warn(f"CSR {request} for a serving certificate stays pending: {reason}")

@@ -114,11 +114,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, kubeadm
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import Apply, Outcome
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, Client, connect
 
 _VERSION = "$(KUBERNETES_VERSION)"
 
@@ -143,7 +139,7 @@ def main() -> None:
         if module.check_mode and not Path(params["kubeconfig"]).is_file():
             outcome = Outcome(created=[str(applyset.key(manifest)) for manifest in applyset.parse(params["objects"])])
             module.exit_json(msg=_drift_summary(outcome, []), **_result(outcome), waiting=[], **invocation)
-        client = Client(read_kubeconfig(params["kubeconfig"]))
+        client = connect(params["kubeconfig"])
         apply, objects = (
             Apply(client, params["name"], params["namespace"]),
             substitute_version(client, params["objects"]),

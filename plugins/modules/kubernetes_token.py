@@ -52,11 +52,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, Client, connect
 
 #: Token lifetime in minutes.
 LIFETIME_MINUTES = 15
@@ -80,7 +76,7 @@ def main() -> None:
     token = version = ""
     try:
         if not module.check_mode:
-            client = Client(read_kubeconfig(module.params["kubeconfig"]))
+            client = connect(module.params["kubeconfig"])
             version = kubeadm.cluster_version(client)
             token = create_token(client, datetime.now(timezone.utc))
     except Failed as failure:

@@ -63,11 +63,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import tokens
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    read_kubeconfig,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def main() -> None:
@@ -84,7 +80,7 @@ def main() -> None:
     try:
         old = [tokens.key_id(key) for key in params["old"]]
         if params["state"] == "reissued":
-            client = Client(read_kubeconfig(params["kubeconfig"]))
+            client = connect(params["kubeconfig"])
             secrets = tokens.reissue(client, old, params["timeout"], check=check)
             module.exit_json(changed=bool(secrets), secrets=secrets)
         if params["state"] == "requested":

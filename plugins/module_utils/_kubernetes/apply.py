@@ -5,25 +5,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from http import HTTPStatus
-from typing import TypeVar
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, dependents
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import MANAGER, Key, Object, Scope
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client, Resource
-
-Result = TypeVar("Result")
-
-#: Concurrent requests. An API server handles 400 reads and 200 writes at once before it throttles clients
-#: (kube-apiserver, --max-requests-inflight and --max-mutating-requests-inflight).
-_CONCURRENCY = 8
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import MANAGER, Key, Scope
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
+    ApiError,
+    Client,
+    Object,
+    Resource,
+)
 
 
 @dataclass
@@ -68,6 +65,7 @@ class Apply:
         """Store the client and the set's name without making a request."""
         self.client, self.name, self.namespace = client, name, namespace
         self.part_of = applyset.applyset_id(name, namespace)
+        self._parent_path = f"/api/v1/namespaces/{namespace}/configmaps/{name}"
 
     def run(self, given: Sequence[object], *, check: bool, confirm_data_loss: Collection[str] = ()) -> Outcome:
         """Apply the set after validating it with a server-side dry run. Raises Failed.
@@ -77,8 +75,8 @@ class Apply:
         manifests = [applyset.with_member_label(obj, self.part_of) for obj in applyset.parse(given)]
         declared = [applyset.key(obj) for obj in manifests]
         self._validate_kinds(manifests)
-        extent, recorded = applyset.scope_of(declared), self._read_parent()
-        members = self._list_members(extent.kinds | recorded.kinds)
+        recorded = self._read_parent()
+        members = self._list_members(applyset.scope_of(declared).kinds | recorded.kinds)
         changes = self._dry_run(manifests, members)
         undeclared = applyset.find_prunable(members, declared, recorded)
         lost, kept = self._assess_data_loss(undeclared, confirm_data_loss)
@@ -110,15 +108,12 @@ class Apply:
         return lost, kept
 
     def _read_parent(self) -> Scope:
-        parent = self.client.get(self._parent_path())
+        parent = self.client.get(self._parent_path)
         return applyset.parse_parent(parent) if parent else Scope()
-
-    def _parent_path(self) -> str:
-        return f"/api/v1/namespaces/{self.namespace}/configmaps/{self.name}"
 
     def _write_parent(self, scope: Scope) -> None:
         manifest = applyset.parent(self.name, self.namespace, scope)
-        self.client.request("PATCH", self._parent_path(), manifest, kube.APPLY, fieldManager=MANAGER, force="true")
+        self.client.request("PATCH", self._parent_path, manifest, kube.APPLY, fieldManager=MANAGER, force="true")
 
     def _validate_kinds(self, manifests: Sequence[Object]) -> None:
         """Check that each kind is served or defined by the set, and that `metadata.namespace` matches its scope."""
@@ -181,11 +176,9 @@ class Apply:
                 return _Change(manifest, None, None, None)
             path = resource.path(key.namespace, key.name)
             # Compare in the declared API version: other versions may represent the same object differently.
-            live = (
-                self.client.get(path)
-                if key not in members or _version_differs(members[key], manifest)
-                else members[key]
-            )
+            live = members.get(key)
+            if live is None or live["apiVersion"] != manifest["apiVersion"]:
+                live = self.client.get(path)
             if live and applyset.is_in_another_set(live, self.part_of):
                 problems.append(f"{key}: belongs to another ApplySet, {live['metadata']['labels'][applyset.PART_OF]}")
                 return None
@@ -199,7 +192,7 @@ class Apply:
                 return None
             return _Change(manifest, resource, live, after)
 
-        changes = _map_concurrently(attempt, manifests)
+        changes = kube.map_concurrently(attempt, manifests)
         if problems:
             raise Failed("nothing was changed: " + "; ".join(sorted(problems)))
         return [change for change in changes if change]
@@ -228,7 +221,7 @@ class Apply:
             if wave[0]["kind"] in applyset.SPREAD:
                 # Pods are scheduled on ready nodes and never rebalanced, so applying too early puts them on one node.
                 until(lambda: applyset.nodes_reporting_not_ready(self.client.items("/api/v1/nodes")), 60, pause=1)
-            if problems := sorted(filter(None, _map_concurrently(apply_one, wave))):
+            if problems := sorted(filter(None, kube.map_concurrently(apply_one, wave))):
                 raise Failed("; ".join(problems))
             definitions = [obj for obj in wave if obj["kind"] == "CustomResourceDefinition"]
             if reasons := self.wait(definitions, 60):
@@ -239,23 +232,19 @@ class Apply:
             key, resource = applyset.key(live), self.client.resource(live["apiVersion"], live["kind"])
             if resource is None:
                 continue
-            options = {"apiVersion": "v1", "kind": "DeleteOptions", "propagationPolicy": "Background"}
+            options: Object = {"apiVersion": "v1", "kind": "DeleteOptions", "propagationPolicy": "Background"}
+            options["preconditions"] = {"uid": live["metadata"]["uid"]}
             try:
-                self.client.request(
-                    "DELETE",
-                    resource.path(key.namespace, key.name),
-                    {**options, "preconditions": {"uid": live["metadata"]["uid"]}},
-                )
+                self.client.request_unless_stale("DELETE", resource.path(key.namespace, key.name), options)
             except ApiError as error:
-                if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # already deleted or recreated
-                    raise Failed(f"{key}: cannot be deleted: {error}") from error
+                raise Failed(f"{key}: cannot be deleted: {error}") from error
 
     def wait(self, manifests: Sequence[object], seconds: float) -> list[str]:
         """Wait until objects are ready. On timeout, return one reason for each object that is not."""
         pending = [manifest for manifest in applyset.parse(manifests) if applyset.has_readiness_check(manifest)]
 
         def poll() -> list[str]:
-            reasons = _map_concurrently(self._unready_reason, pending)
+            reasons = kube.map_concurrently(self._unready_reason, pending)
             return [reason for reason in reasons if reason]
 
         return until(poll, seconds, pause=1) if pending else []
@@ -278,16 +267,6 @@ class Apply:
                 self.client.items(f"/api/v1/namespaces/{key.namespace}/pods", labelSelector=selector)
             )
         return f"{key}: {reason}" + (f" ({pod_details})" if pod_details else "")
-
-
-def _map_concurrently(function: Callable[[Object], Result], objects: Iterable[Object]) -> list[Result]:
-    """Call a function on each object concurrently and return the results."""
-    with ThreadPoolExecutor(_CONCURRENCY) as pool:
-        return list(pool.map(function, objects))
-
-
-def _version_differs(live: Mapping[str, object], manifest: Mapping[str, object]) -> bool:
-    return live["apiVersion"] != manifest["apiVersion"]
 
 
 def _build_outcome(

@@ -19,9 +19,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client
-
-Object = dict[str, Any]
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
+    Object,
+    conditions,
+    not_ready_reason,
+)
 
 #: The field manager for server-side apply.
 MANAGER = "holdfast"
@@ -281,30 +283,28 @@ def unready_reason(live: Mapping[str, Any], away: int = 0) -> str:
     away: the number of nodes that are down; their DaemonSet pods are not waited for.
     """
     kind = key(live).full_kind
-    check = _READINESS_CHECKS.get(kind)
-    if check is None:
+    if kind in _REQUIRED_CONDITIONS:
+        return _unmet_condition(live, _REQUIRED_CONDITIONS[kind])
+    if kind == _JOB:
+        return _job(live)
+    if kind not in _ROLLOUT_CHECKS:
         return ""
     status = live.get("status") or {}
-    if kind in _ROLLED_OUT and status.get("observedGeneration", 0) < live["metadata"].get("generation", 0):
+    if status.get("observedGeneration", 0) < live["metadata"].get("generation", 0):
         return "its controller has not observed the latest generation yet"
     if kind == "DaemonSet.apps":
         status = {**status, "desiredNumberScheduled": status.get("desiredNumberScheduled", 0) - away}
-    return check(live.get("spec") or {}, status)
+    return _ROLLOUT_CHECKS[kind](live.get("spec") or {}, status)
 
 
 def count_unready_nodes(nodes: Iterable[Mapping[str, Any]]) -> int:
     """Count the nodes that are not ready."""
-    return sum(1 for node in nodes if client.not_ready_reason(node))
+    return sum(1 for node in nodes if not_ready_reason(node))
 
 
 def nodes_reporting_not_ready(nodes: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return the nodes whose kubelet reports Ready=False. Nodes that are down are Unknown, and are excluded."""
-    not_ready = {"type": "Ready", "status": "False"}.items()
-    return [
-        node["metadata"]["name"]
-        for node in nodes
-        if any(not_ready <= condition.items() for condition in (node.get("status") or {}).get("conditions") or ())
-    ]
+    return [node["metadata"]["name"] for node in nodes if conditions(node).get("Ready", {}).get("status") == "False"]
 
 
 def _deployment(spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
@@ -319,10 +319,9 @@ def _deployment(spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
 
 def _daemon_set(spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
     desired = status.get("desiredNumberScheduled", 0)
-    if (spec.get("updateStrategy") or {}).get("type") != "OnDelete" and status.get(
-        "updatedNumberScheduled", 0
-    ) < desired:
-        return f"{status.get('updatedNumberScheduled', 0)} of {desired} nodes have the updated pod"
+    updated = status.get("updatedNumberScheduled", 0)
+    if (spec.get("updateStrategy") or {}).get("type") != "OnDelete" and updated < desired:
+        return f"{updated} of {desired} nodes have the updated pod"
     available = status.get("numberAvailable", 0)
     return "" if available >= desired else f"{available} of {desired} pods are available"
 
@@ -338,59 +337,34 @@ def _stateful_set(spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
     return f"{updated} of {desired} pods are updated"
 
 
-def _job(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
-    if failed := _true_condition(status, "Failed"):
-        return failed
-    return (
-        ""
-        if any(condition["type"] == "Complete" and condition["status"] == "True" for condition in _conditions(status))
-        else "still running"
-    )
+def _job(live: Mapping[str, Any]) -> str:
+    met = {kind: condition for kind, condition in conditions(live).items() if condition["status"] == "True"}
+    if "Failed" in met:
+        return f"Failed: {_explanation(met['Failed'])}"
+    return "" if "Complete" in met else "still running"
 
 
-def _established(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
-    return _unmet_condition(status, "Established")
+def _unmet_condition(live: Mapping[str, Any], kind: str) -> str:
+    condition = conditions(live).get(kind)
+    if condition is None:
+        return f"not {kind} yet"
+    return "" if condition["status"] == "True" else f"not {kind}: {_explanation(condition)}"
 
 
-def _available(_spec: Mapping[str, Any], status: Mapping[str, Any]) -> str:
-    return _unmet_condition(status, "Available")
-
-
-def _unmet_condition(status: Mapping[str, Any], kind: str) -> str:
-    for condition in _conditions(status):
-        if condition["type"] == kind:
-            return (
-                ""
-                if condition["status"] == "True"
-                else f"not {kind}: {condition.get('message') or condition.get('reason') or '?'}"
-            )
-    return f"not {kind} yet"
-
-
-def _true_condition(status: Mapping[str, Any], kind: str) -> str:
-    matches = [
-        condition for condition in _conditions(status) if condition["type"] == kind and condition["status"] == "True"
-    ]
-    return f"{kind}: {matches[0].get('message') or matches[0].get('reason') or '?'}" if matches else ""
-
-
-def _conditions(status: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    return status.get("conditions") or []
+def _explanation(condition: Mapping[str, Any]) -> str:
+    return str(condition.get("message") or condition.get("reason") or "?")
 
 
 def has_readiness_check(manifest: Mapping[str, Any]) -> bool:
     """Return whether there is a readiness check for the manifest's kind."""
-    return key(manifest).full_kind in _READINESS_CHECKS
+    return key(manifest).full_kind in (_JOB, *_ROLLOUT_CHECKS, *_REQUIRED_CONDITIONS)
 
 
-_ROLLED_OUT = ("Deployment.apps", "DaemonSet.apps", "StatefulSet.apps")
-_READINESS_CHECKS = {
-    "Deployment.apps": _deployment,
-    "DaemonSet.apps": _daemon_set,
-    "StatefulSet.apps": _stateful_set,
-    "Job.batch": _job,
-    "CustomResourceDefinition.apiextensions.k8s.io": _established,
-    "APIService.apiregistration.k8s.io": _available,
+_JOB = "Job.batch"
+_ROLLOUT_CHECKS = {"Deployment.apps": _deployment, "DaemonSet.apps": _daemon_set, "StatefulSet.apps": _stateful_set}
+_REQUIRED_CONDITIONS = {
+    "CustomResourceDefinition.apiextensions.k8s.io": "Established",
+    "APIService.apiregistration.k8s.io": "Available",
 }
 
 
@@ -399,9 +373,9 @@ def pod_problems(pods: Iterable[Mapping[str, Any]]) -> str:
     problems = {}
     for pod in pods:
         status = pod.get("status") or {}
-        for entry in _conditions(status):
-            if entry["type"] == "PodScheduled" and entry["status"] == "False":
-                problems[f"{entry.get('reason', '')}: {entry.get('message', '')}"] = pod["metadata"]["name"]
+        scheduled = conditions(pod).get("PodScheduled", {})
+        if scheduled.get("status") == "False":
+            problems[f"{scheduled.get('reason', '')}: {scheduled.get('message', '')}"] = pod["metadata"]["name"]
         for entry in [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]:
             state = (entry.get("state") or {}).get("waiting") or {}
             if state.get("reason") not in (None, "ContainerCreating", "PodInitializing"):

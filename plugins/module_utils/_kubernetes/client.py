@@ -11,18 +11,21 @@ import tempfile
 import threading
 import time
 import urllib.parse
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from http import HTTPStatus
 from pathlib import Path
 from ssl import SSLContext, SSLError
-from typing import Any
+from typing import Any, TypeVar
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 
 Object = dict[str, Any]
+Item = TypeVar("Item")
+Result = TypeVar("Result")
 
 JSON = "application/json"
 #: Server-side apply needs a YAML content type, and JSON is YAML (kubernetes.io, Server-Side Apply, "Serialization").
@@ -32,7 +35,9 @@ MERGE = "application/merge-patch+json"
 #: Seconds to keep retrying a server that is overloaded or starting.
 RETRY_TIMEOUT = 30.0
 _BUSY = (429, 503)
-
+#: Concurrent requests. An API server handles 400 reads and 200 writes at once before it throttles clients
+#: (kube-apiserver, --max-requests-inflight and --max-mutating-requests-inflight).
+_CONCURRENCY = 8
 
 #: The module options that the `kubernetes` doc fragment describes.
 ARGUMENTS: dict[str, Any] = {"kubeconfig": {"type": "path", "default": "/etc/kubernetes/admin.conf"}}
@@ -143,12 +148,7 @@ class Client:
             return self._served[api_version].get(kind)
 
     def _discover(self, api_version: str) -> dict[str, Resource]:
-        try:
-            listed = self.request("GET", _root(api_version))["resources"]
-        except ApiError as error:
-            if error.status == HTTPStatus.NOT_FOUND:
-                return {}
-            raise
+        listed = (self.get(_root(api_version)) or {}).get("resources", ())
         return {
             entry["kind"]: Resource(api_version, entry["kind"], entry["name"], bool(entry["namespaced"]))
             for entry in listed
@@ -185,6 +185,15 @@ class Client:
         url = f"{path}?{urllib.parse.urlencode(query)}" if query else path
         response: Object = json.loads(self._send_with_retry(method, url, body, content_type) or b"{}")
         return response
+
+    def request_unless_stale(self, method: str, path: str, body: object | None) -> Object | None:
+        """Like `request`, but return None if the object was deleted, recreated or updated in the meantime."""
+        try:
+            return self.request(method, path, body)
+        except ApiError as error:
+            if error.status in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):
+                return None
+            raise
 
     def text(self, path: str) -> str:
         """Return a plain-text response, such as metrics."""
@@ -236,6 +245,19 @@ class Client:
         return text
 
 
+def connect(kubeconfig: str | Path) -> Client:
+    """Return a client for the server and credentials in a kubeconfig file. Raises Failed."""
+    return Client(read_kubeconfig(str(kubeconfig)))
+
+
+def map_concurrently(
+    function: Callable[[Item], Result], items: Iterable[Item], workers: int = _CONCURRENCY
+) -> list[Result]:
+    """Call a function on each item concurrently and return the results."""
+    with ThreadPoolExecutor(workers) as pool:
+        return list(pool.map(function, items))
+
+
 #: Suffix of metrics API groups (including custom.metrics.k8s.io), which store nothing.
 _METRICS_GROUP = "metrics.k8s.io"
 
@@ -262,10 +284,14 @@ def discover_kinds(client: Client) -> tuple[list[Resource], list[str]]:
     return list(resources.values()), unavailable
 
 
+def conditions(obj: Mapping[str, Any]) -> dict[str, Object]:
+    """Return the status conditions of an object by type, such as Ready."""
+    return {condition["type"]: condition for condition in (obj.get("status") or {}).get("conditions") or ()}
+
+
 def not_ready_reason(obj: Mapping[str, Any]) -> str:
     """Return why a node or pod is not ready, from its Ready condition; empty if it is ready."""
-    conditions = (obj.get("status") or {}).get("conditions") or ()
-    ready: Mapping[str, Any] = next((condition for condition in conditions if condition["type"] == "Ready"), {})
+    ready = conditions(obj).get("Ready", {})
     if ready.get("status") == "True":
         return ""
     return str(ready.get("message") or ready.get("reason") or "no reason reported")

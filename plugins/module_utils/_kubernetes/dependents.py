@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import Key
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object, Resource
 
@@ -50,8 +50,7 @@ def contents(client: Client, live: Mapping[str, Any], served: Iterable[Resource]
         kind, path = target
         return [{"apiVersion": kind.api_version, "kind": kind.kind, **obj} for obj in client.items(path)]
 
-    with ThreadPoolExecutor(8) as pool:
-        return [obj for objects in pool.map(read, targets) for obj in objects]
+    return [obj for objects in kube.map_concurrently(read, targets) for obj in objects]
 
 
 def unmanaged_objects(objects: Iterable[Mapping[str, Any]], ours: Collection[Key]) -> list[Key]:

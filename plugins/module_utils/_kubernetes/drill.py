@@ -12,7 +12,6 @@ from __future__ import annotations
 import shutil
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -117,8 +116,7 @@ def list_objects(client: Client, paths: Iterable[str]) -> dict[str, dict[str, Ob
     def read(path: str) -> tuple[str, dict[str, Object]]:
         return path, {obj["metadata"]["uid"]: obj["metadata"] for obj in client.items(path) if "uid" in obj["metadata"]}
 
-    with ThreadPoolExecutor(8) as pool:
-        return dict(pool.map(read, paths))
+    return dict(kube.map_concurrently(read, paths))
 
 
 def missing_objects(

@@ -20,7 +20,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client
 
 PREFIX = "/registry/secrets/"
 _STORED = re.compile(rb"k8s:enc:([a-z]+):v1:([^:]+):")
@@ -32,8 +32,6 @@ _RELOADED = re.compile(
     r'\{[^}]*status="success"[^}]*\} (\S+)$'
 )
 _STARTED = re.compile(r"(?m)^process_start_time_seconds (\S+)$")
-
-_GONE_OR_NEWER = (404, 409)
 
 
 def key_of(value: bytes) -> str:
@@ -92,11 +90,7 @@ def rewrite(client: Client) -> None:
     """Rewrite every Secret unchanged. One that is concurrently updated or deleted needs no rewrite."""
     for secret in client.items("/api/v1/secrets"):
         path = f"/api/v1/namespaces/{secret['metadata']['namespace']}/secrets/{secret['metadata']['name']}"
-        try:
-            client.request("PUT", path, {"apiVersion": "v1", "kind": "Secret", **secret})
-        except ApiError as error:
-            if error.status not in _GONE_OR_NEWER:
-                raise
+        client.request_unless_stale("PUT", path, {"apiVersion": "v1", "kind": "Secret", **secret})
 
 
 def reencrypt(client: Client, etcd: Etcd) -> Counter[str]:

@@ -9,7 +9,6 @@ import random
 import socket
 import struct
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
@@ -20,9 +19,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.wait impor
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import serving as kube_serving
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client
-
-Object = dict[str, Any]
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object
 
 #: Conditions under which a node cannot run pods normally (kubernetes.io, Node Status, "Conditions").
 _PRESSURES = ("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
@@ -75,7 +72,7 @@ def find_problems(declared: Iterable[str], reading: ProbeResults, *, metrics: bo
 
 
 def _node_problems(node: Mapping[str, Any]) -> list[str]:
-    conditions = {entry["type"]: entry for entry in (node.get("status") or {}).get("conditions", ())}
+    conditions = kube.conditions(node)
     reason = kube.not_ready_reason(node)
     problems = [f"is not ready: {reason}"] if reason else []
     pressures = [conditions[entry] for entry in _PRESSURES if conditions.get(entry, {}).get("status") == "True"]
@@ -97,9 +94,11 @@ def collect(
     `name` that it must resolve; metrics: whether to check node metrics.
     """
     nodes = list(client.items("/api/v1/nodes"))
-    waiting, pending = approve.approve(kube_serving.client_requester(client), identities, check=True)
+    waiting, pending = approve.approve(client.request_unless_stale, identities, check=True)
     slices = client.items(_SLICES, labelSelector="kubernetes.io/service-name=kube-dns")
-    replicas = sorted({address for endpoint_slice in slices for address in _addresses(endpoint_slice)})
+    endpoints = [endpoint for endpoint_slice in slices for endpoint in endpoint_slice.get("endpoints") or ()]
+    ready = [endpoint for endpoint in endpoints if (endpoint.get("conditions") or {}).get("ready", True)]
+    replicas = sorted({address for endpoint in ready for address in endpoint["addresses"]})
     return ProbeResults(
         nodes,
         kube_serving.probe_kubelets(nodes, client.access.ca),
@@ -115,17 +114,7 @@ def collect(
 
 
 def _probe_all(targets: Sequence[str], function: Callable[[str], str]) -> dict[str, str]:
-    with ThreadPoolExecutor(max(1, min(32, len(targets)))) as pool:
-        return dict(zip(targets, pool.map(function, targets)))
-
-
-def _addresses(endpoints: Mapping[str, Any]) -> list[str]:
-    ready = [
-        endpoint
-        for endpoint in endpoints.get("endpoints") or ()
-        if (endpoint.get("conditions") or {}).get("ready", True)
-    ]
-    return [address for endpoint in ready for address in endpoint["addresses"]]
+    return dict(zip(targets, kube.map_concurrently(function, targets, workers=32)))
 
 
 def _nodes_with_metrics(client: Client, expected: Sequence[str]) -> list[str] | str:

@@ -26,7 +26,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.appr
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     Client,
     UnreachableError,
-    read_kubeconfig,
+    connect,
 )
 
 
@@ -48,7 +48,7 @@ class NodeSpec:
 
 def admin_client() -> Client:
     """Return an admin API client for this control plane node."""
-    return Client(read_kubeconfig(str(kubernetes_kubeadm.ADMIN)))
+    return connect(kubernetes_kubeadm.ADMIN)
 
 
 def join(spec: NodeSpec, kubeadm: kubernetes_kubeadm.Kubeadm, etcd: Etcd, server: str) -> None:
@@ -72,7 +72,7 @@ def wait_until_registered(name: str, seconds: float) -> None:
 
     Raises Failed.
     """
-    client = Client(read_kubeconfig(str(kubernetes_kubeadm.KUBELET)))
+    client = connect(kubernetes_kubeadm.KUBELET)
 
     def poll() -> str:
         try:

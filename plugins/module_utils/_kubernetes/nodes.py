@@ -13,9 +13,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client, Object
 
-Object = dict[str, Any]
 Taint = dict[str, str]
 
 #: The field manager for nodes, separate from the one for ApplySets so that their fields do not mix.

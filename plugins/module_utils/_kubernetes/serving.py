@@ -9,9 +9,7 @@ import json
 import socket
 import ssl
 from collections.abc import Callable, Iterable, Mapping
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
-from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
@@ -19,8 +17,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import Object, Requester
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import Requester
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, map_concurrently
 
 #: The declared names and addresses of each node, installed on control plane nodes.
 DECLARED_NODES = Path("/etc/holdfast/kubernetes/nodes.json")
@@ -82,25 +80,11 @@ def require_certificates(client: Client, authorities: str, names: Iterable[str],
         results = probe_kubelets([node for path in paths if (node := client.get(path))], authorities)
         return ProbeResults({**results.untrusted, **results.unreachable})
 
-    result = approve_and_wait(client_requester(client), probe_all, declared, seconds)
+    result = approve_and_wait(client.request_unless_stale, probe_all, declared, seconds)
     if result.probes.untrusted:
         reasons = [f"{name}: {reason}" for name, reason in sorted(result.probes.untrusted.items())]
         pending = [f"CSR {name} is pending: {reason}" for name, reason in result.pending.items()]
         raise Failed(f"kubelets do not serve a trusted certificate after {seconds:g} s: {'; '.join(reasons + pending)}")
-
-
-def client_requester(client: Client) -> Requester:
-    """Return a function that sends the approver's requests through an API client."""
-
-    def send(method: str, path: str, body: Any) -> Object | None:
-        try:
-            return client.request(method, path, body)
-        except ApiError as error:
-            if error.status in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
-                return None
-            raise
-
-    return send
 
 
 def endpoint(node: Mapping[str, Any]) -> tuple[str, int] | None:
@@ -114,12 +98,10 @@ def endpoint(node: Mapping[str, Any]) -> tuple[str, int] | None:
 def probe_kubelets(nodes: Iterable[Mapping[str, Any]], ca: str) -> ProbeResults:
     """Probe the kubelets of these Node objects. ca: the CA bundle in PEM."""
     context = rest.tls_context(ca_pem=ca)
-    node_list = list(nodes)
-    with ThreadPoolExecutor(_CONCURRENCY) as pool:
-        results = list(pool.map(lambda node: _probe_kubelet(endpoint(node), context), node_list))
-    names = [node["metadata"]["name"] for node in node_list]
-    untrusted = {name: reason for name, (reachable, reason) in zip(names, results) if reachable and reason}
-    unreachable = {name: reason for name, (reachable, reason) in zip(names, results) if not reachable}
+    endpoints = {node["metadata"]["name"]: endpoint(node) for node in nodes}
+    results = map_concurrently(lambda place: _probe_kubelet(place, context), endpoints.values(), _CONCURRENCY)
+    untrusted = {name: reason for name, (reachable, reason) in zip(endpoints, results) if reachable and reason}
+    unreachable = {name: reason for name, (reachable, reason) in zip(endpoints, results) if not reachable}
     return ProbeResults(untrusted, unreachable)
 
 

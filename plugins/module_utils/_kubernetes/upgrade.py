@@ -26,8 +26,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
     Client,
     Object,
     UnreachableError,
+    connect,
     not_ready_reason,
-    read_kubeconfig,
 )
 
 Guarded = Optional[tuple[guard.Adapter, Lock]]
@@ -98,7 +98,7 @@ def upgrade_node(name: str, target: str, timeout: float, guarded: Guarded, *, ch
 
     A control plane node needs the guard, because a kubelet of another minor version restarts the static pods.
     """
-    client = Client(read_kubeconfig(str(kubernetes_kubeadm.KUBELET)))
+    client = connect(kubernetes_kubeadm.KUBELET)
     if not node_problem(client.get(f"/api/v1/nodes/{name}"), target):
         return False
 

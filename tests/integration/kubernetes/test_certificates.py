@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve, serving
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from tests.integration.conftest import BIN_DIRECTORY, ROOT
 from tests.integration.kubernetes.conftest import Cluster
@@ -50,7 +50,7 @@ def conditions(cluster: Cluster, name: str) -> list[str]:
 def transport(request: pytest.FixtureRequest, cluster: Cluster, client: kube.Client) -> approve.Requester:
     """Both transports to the API: the client and kubectl."""
     if request.param == "client":
-        return serving.client_requester(client)
+        return client.request_unless_stale
     return approve.kubectl_requester(str(cluster.kubeconfig))
 
 
