@@ -99,7 +99,7 @@ steps:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import auth as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client, Unreachable
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Unreachable, create_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
@@ -138,11 +138,10 @@ def main() -> None:
     ]
     users = [rules.User(**administrator, role=rules.ROOT) for administrator in administrators]
     users += [rules.User(user["name"], user["password"], tuple(user["prefixes"])) for user in params["users"]]
-    access = {name: params[name] for name in ("ca", "certificate", "key")}
-    client = Client(params["endpoints"], **access, user=params["user"], password=params["password"])
+    client = create_client(params, params["endpoints"])
     try:
         try:
-            actual = rules.read(client, access, users)
+            actual = rules.read(client, users)
         except Unreachable as error:
             if not module.check_mode:
                 raise
@@ -150,7 +149,7 @@ def main() -> None:
             actual = rules.Actual()
         steps = rules.plan(actual, users)
         if not module.check_mode:
-            rules.apply_steps(client, steps, lambda: rules.plan(rules.read(client, access, users), users))
+            rules.apply_steps(client, steps, lambda: rules.plan(rules.read(client, users), users))
     except Failed as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=bool(steps), steps=[step.description for step in steps])

@@ -62,7 +62,7 @@ version:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client, Status
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Status, create_client
 
 
 def main() -> None:
@@ -75,12 +75,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    files = {name: params[name] for name in ("ca", "certificate", "key")}
-    clients = {
-        url: Client([url], **files, user=params["user"], password=params["password"], timeout=3)
-        for url in params["members"].values()
-    }
-    anonymous = Client(params["endpoints"], **files, timeout=3) if params["user"] else None
+    clients = {url: create_client(params, [url], timeout=3) for url in params["members"].values()}
+    anonymous = create_client(params, params["endpoints"], user=None, timeout=3) if params["user"] else None
     reading = rules.read(clients, anonymous)
     problems = rules.find_problems(params["members"], reading, quota=params["quota"])
     versions = {url: response.version for url, response in reading.answers.items() if isinstance(response, Status)}

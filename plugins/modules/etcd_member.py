@@ -111,17 +111,18 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import member as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client, Member, Status
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
+    ACCESS,
+    Client,
+    Member,
+    create_client,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
 def join(module: AnsibleModule, client: Client, identity: rules.Identity, live: list[Member]) -> None:
     """Add this host to the live cluster and start its member."""
-    unreachable = [key for key, response in client.statuses(live).items() if not isinstance(response, Status)]
-    rules.check_join(identity, live, unreachable)
-    stale_member = rules.find_stale_member(identity, live, unreachable)
-    if stale_member:
-        client.remove(stale_member.id)
+    stale_member = rules.make_room(client, identity, live)
     members = live if rules.is_already_added(identity, live) else client.add(identity.peer_url)
     cluster = rules.initial_cluster(
         identity, [member for member in members if not stale_member or member.id != stale_member.id]
@@ -155,9 +156,9 @@ def ensure_member(module: AnsibleModule, client: Client) -> dict[str, Any]:
     if membership in actionable and not module.check_mode:
         if params["state"] == "bootstrapped":
             start(module, "new", ",".join(f"{name}={url}" for name, url in sorted(params["members"].items())))
-        elif membership == rules.JOINABLE:
-            join(module, client, identity, live or [])
-        if params["state"] != "bootstrapped":
+        else:
+            if membership == rules.JOINABLE:
+                join(module, client, identity, live or [])
             rules.promote(client, identity, params["timeout"])
     return {
         "changed": membership in actionable,
@@ -194,8 +195,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    access = {name: params[name] for name in ("ca", "certificate", "key", "user", "password")}
-    client = Client(params["endpoints"], **access)
+    client = create_client(params, params["endpoints"])
     try:
         module.exit_json(**(leave if params["state"] == "absent" else ensure_member)(module, client))
     except Failed as error:

@@ -124,7 +124,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import hold, release, restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client, create_client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import ACCESS as LOGIN
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
@@ -143,8 +143,7 @@ class Restore:
 
     def client(self, user: str | None = None, password: str | None = None) -> Client:
         """Create a client for the endpoints. Without a user, it authenticates with its certificate only."""
-        files = {name: self.given[name] for name in ("ca", "certificate", "key")}
-        return Client(self.given["endpoints"], **files, user=user, password=password)
+        return create_client(self.given, self.given["endpoints"], user=user, password=password)
 
     def prepared(self) -> dict[str, Any]:
         manifest = restic.fetch(self.settings, self.backup, self.place)

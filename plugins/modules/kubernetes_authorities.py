@@ -79,7 +79,7 @@ workloads:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import ca_rotation, serving, trust
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import ca_rotation, kubeadm, serving, trust
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
 
 
@@ -113,7 +113,7 @@ def main() -> None:
     params, state = module.params, module.params["state"]
     problems: list[str] = []
     try:
-        trusted = trust.CA.read_text(encoding="utf-8")
+        trusted = kubeadm.CA.read_text(encoding="utf-8")
         if state == "published":
             publish_ca_bundle(module, trusted)
         elif module.check_mode:

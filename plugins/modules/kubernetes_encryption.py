@@ -62,8 +62,7 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client as Etcd
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, create_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import encryption as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
@@ -87,7 +86,7 @@ def main() -> None:
             if not module.check_mode:
                 rules.await_reload(params["server"], Path(params["kubeconfig"]), params["timeout"])
         else:
-            etcd = Etcd(params["endpoints"], **{name: params[name] for name in ("ca", "certificate", "key")})
+            etcd = create_client(params, params["endpoints"], user=None)
             counts = rules.count_by_key(rules.stored_secrets(etcd))
             changed = bool(set(counts) - {rules.write_key_name()})
             if changed and not module.check_mode:

@@ -153,7 +153,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
     member as cluster_member,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock, lock_client
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
     kubeadm as kubernetes_kubeadm,
@@ -163,7 +163,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
     static,
     trust,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import create_adapter
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import Adapter, api_unready_reason
 
 REQUIRED = ["address", "config", "server", "servers"]
 
@@ -193,9 +193,10 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
         }
     host_lock.check_held([static.KUBELET])
     ca = Path(params["ca"])
-    membership = kubernetes_kubeadm.membership_state(
-        host,
-        live=host.joined or not all(kubernetes_kubeadm.api_unready_reason(server, ca) for server in params["servers"]),
+    live = host.joined or not all(api_unready_reason(server, ca) for server in params["servers"])
+    membership = kubernetes_kubeadm.membership_state(host, live=live)
+    spec = member.NodeSpec(
+        params["name"], params["address"], params["timeout"], params["renew_days"] * 86400, tuple(params["api_names"])
     )
     result: dict[str, Any] = {"standing": membership, "asked": not check or ca.exists(), "steps": [], "changed": False}
     if params["state"] == "present":
@@ -204,22 +205,15 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
         if not params["control_plane"]:
             steps = trust.reconcile_kubelet(ca.read_text(encoding="utf-8"), params["timeout"], check=check)
             return {**result, "steps": steps, "changed": bool(steps)}
-        spec = member.NodeSpec(
-            params["name"],
-            params["address"],
-            params["timeout"],
-            params["renew_days"] * 86400,
-            tuple(params["api_names"]),
-        )
-        adapter, lock = create_adapter(params["guard"]), create_lock(params["guard"])
         kubeadm = kubernetes_kubeadm.Kubeadm(params["config"], etcd=static.tag(static.current_manifests()["etcd"]))
-        outcome = member.reconcile(spec, kubeadm, adapter, lock, check=check)
-        if outcome.halted:
-            module.warn(f"{params['name']}: {outcome.halted}")
-        if check and any(step.startswith(("replace", "renew")) for step in outcome.steps):
-            refusals.predict(module, params["guard"], adapter, lock)
-        steps = [*outcome.steps, *ensure_units(params, check=check)]
-        return {**result, "steps": steps, "changed": bool(steps), "diff": member.ansible_diff(outcome)}
+        node = member.ControlPlane(spec, kubeadm, params["guard"], check=check)
+        halted = node.reconcile()
+        if halted:
+            module.warn(f"{params['name']}: {halted}")
+        if check and any(step.startswith(("replace", "renew")) for step in node.steps):
+            refusals.predict(module, params["guard"], node.adapter, node.lock)
+        steps = [*node.steps, *ensure_units(params, check=check)]
+        return {**result, "steps": steps, "changed": bool(steps), "diff": node.diff}
     if membership == kubernetes_kubeadm.MEMBER:
         return result
     if not check:
@@ -229,10 +223,9 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
                 raise Failed(f"{params['name']} cannot bootstrap a cluster: one already exists; rerun to join it")
             kubeadm.bootstrap()
         elif params["control_plane"]:
-            spec = member.NodeSpec(params["name"], params["address"], params["timeout"])
             etcd = lock_client(params["guard"])
             member.join(spec, kubeadm, etcd, params["server"])
-            guard.wait_for_sync(create_adapter(params["guard"]), params["name"], None, params["timeout"])
+            guard.wait_for_sync(Adapter(params["guard"]), params["name"], None, params["timeout"])
         else:
             kubernetes_kubeadm.clear_pod_network()
             member.check_version(kubeadm.version, params["cluster_version"])
@@ -266,10 +259,7 @@ def main() -> None:
         },
         required_if=[
             ("control_plane", True, ["guard"]),
-            *(
-                ("state", state, ["address", "config", "server", "servers"])
-                for state in ("present", "bootstrapped", "joined")
-            ),
+            *(("state", state, REQUIRED) for state in ("present", "bootstrapped", "joined")),
         ],
         supports_check_mode=True,
     )

@@ -140,10 +140,8 @@ def main() -> None:
             outcome = Outcome(created=[str(applyset.key(manifest)) for manifest in applyset.parse(params["objects"])])
             module.exit_json(msg=_drift_summary(outcome, []), **_result(outcome), waiting=[], **invocation)
         client = connect(params["kubeconfig"])
-        apply, objects = (
-            Apply(client, params["name"], params["namespace"]),
-            substitute_version(client, params["objects"]),
-        )
+        apply = Apply(client, params["name"], params["namespace"])
+        objects = substitute_version(client, params["objects"])
         outcome = apply.run(objects, check=module.check_mode, confirm_data_loss=params["confirm_data_loss"])
         for reason in outcome.kept:
             module.warn(reason)
@@ -189,21 +187,14 @@ def _drift_summary(outcome: Outcome, waiting: list[str]) -> str:
 
 
 def _result(outcome: Outcome) -> dict[str, object]:
+    changes = {"deleted": outcome.pruned, "created": outcome.created, "changed": outcome.configured}
     return {
         "changed": outcome.changed,
         "created": outcome.created,
         "configured": outcome.configured,
         "pruned": outcome.pruned,
         "kept": outcome.kept,
-        "paths": [
-            {"path": key, "change": change}
-            for change, keys in (
-                ("deleted", outcome.pruned),
-                ("created", outcome.created),
-                ("changed", outcome.configured),
-            )
-            for key in keys
-        ],
+        "paths": [{"path": key, "change": change} for change, keys in changes.items() for key in keys],
         "diff": [applyset.ansible_diff(*entry) for entry in outcome.diff],
     }
 

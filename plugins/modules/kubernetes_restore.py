@@ -110,7 +110,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as etcd_restore
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, create_client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
@@ -171,8 +171,7 @@ class Restore:
 
     def opened(self) -> dict[str, Any]:
         if not self.dry:
-            files = {name: self.given[name] for name in ("ca", "certificate", "key")}
-            etcd_restore.wait(Client(self.given["endpoints"], **files), self.given["timeout"])
+            etcd_restore.wait(create_client(self.given, self.given["endpoints"], user=None), self.given["timeout"])
             kube_restore.start_api_server(self.given["server"], self.given["timeout"])
             if self.lost:
                 kubeadm = kubernetes_kubeadm.Kubeadm(self.given["config"])

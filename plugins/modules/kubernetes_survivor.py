@@ -57,7 +57,7 @@ revision:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, create_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore
 
@@ -73,10 +73,9 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    files = {name: params[name] for name in ("ca", "certificate", "key")}
-    own = Client(params["endpoints"], **files)
+    own = create_client(params, params["endpoints"], user=None)
     try:
-        peers = {name: Client([url], **files) for name, url in params["peers"].items()}
+        peers = {name: create_client(params, [url], user=None) for name, url in params["peers"].items()}
         with restore_lock("kubernetes"):
             restore.check_sole_survivor(own, peers)
             if not module.check_mode:

@@ -67,12 +67,7 @@ def create_token(client: Client, now: datetime) -> str:
 
 
 def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            **ARGUMENTS,
-        },
-        supports_check_mode=True,
-    )
+    module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
     token = version = ""
     try:
         if not module.check_mode:

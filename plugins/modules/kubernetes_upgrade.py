@@ -106,11 +106,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes impo
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
     member,
-    static,
     upgrade,
     version,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import create_adapter
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import Adapter
 
 
 def check_upgrade(module: AnsibleModule) -> dict[str, Any]:
@@ -138,16 +137,15 @@ def target_kubeadm(module: AnsibleModule) -> kubernetes_kubeadm.Kubeadm:
 
 def upgrade_control_plane(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade this host's static pods to the target version."""
-    params, outcome = module.params, member.Outcome([], [])
+    params = module.params
     if module.check_mode:  # the new binaries have not been downloaded
         if guard := params["guard"]:
-            refusals.predict(module, guard, create_adapter(guard), create_lock(guard))
+            refusals.predict(module, guard, Adapter(guard), create_lock(guard))
         return {"changed": True, "steps": [f"bring the static pods to {params['version']}"]}
     spec = member.NodeSpec(params["name"], params["address"], params["timeout"])
-    adapter, lock = create_adapter(params["guard"]), create_lock(params["guard"])
-    pods = static.Pods(member.admin_client(), spec.name)
-    member.replace_static_pods(spec, target_kubeadm(module), pods, adapter, lock, outcome=outcome, check=False)
-    return {"changed": bool(outcome.steps), "steps": outcome.steps, "diff": member.ansible_diff(outcome)}
+    node = member.ControlPlane(spec, target_kubeadm(module), params["guard"], check=False)
+    node.replace_static_pods()
+    return {"changed": bool(node.steps), "steps": node.steps, "diff": node.diff}
 
 
 def upgrade_cluster(module: AnsibleModule) -> dict[str, Any]:
@@ -164,7 +162,7 @@ def upgrade_kubelet(module: AnsibleModule) -> dict[str, Any]:
     """Upgrade this node's kubelet to the target version."""
     params, guard, guarded = module.params, module.params["guard"], None
     if guard:
-        guarded = create_adapter(guard), create_lock(guard)
+        guarded = Adapter(guard), create_lock(guard)
     needed = upgrade.upgrade_node(
         params["name"], params["version"], params["timeout"], guarded, check=module.check_mode
     )

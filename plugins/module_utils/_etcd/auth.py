@@ -136,12 +136,11 @@ def apply_steps(client: Client, steps: Sequence[Step], replan: Callable[[], Sequ
         apply_steps(client, replan(), replan, more=more - 1)
 
 
-def login_works(
-    endpoints: Sequence[str], access: Mapping[str, str], name: str, password: str | None, timeout: float = 5
-) -> bool:
-    """Return whether a user can log in with a password. Authentication must be enabled."""
+def login_works(client: Client, name: str, password: str) -> bool:
+    """Return whether a user can log in to the client's cluster with a password. Authentication must be enabled."""
+    anonymous = Client(client.endpoints, **client.files, timeout=client.timeout)
     try:
-        Client(endpoints, **access, timeout=timeout).post("auth/authenticate", {"name": name, "password": password})
+        anonymous.post("auth/authenticate", {"name": name, "password": password})
     except Refused as refusal:
         if refusal.code == INVALID_ARGUMENT:  # "authentication failed, invalid user ID or password"
             return False
@@ -149,7 +148,7 @@ def login_works(
     return True
 
 
-def read(client: Client, access: Mapping[str, str], users: Sequence[User]) -> Actual:
+def read(client: Client, users: Sequence[User]) -> Actual:
     """Read the input for `plan`. While authentication is disabled, passwords cannot be tested, so all are set again."""
     enabled = bool(client.post("auth/status").get("enabled", False))
     names = client.post("auth/user/list").get("users", [])
@@ -175,7 +174,7 @@ def read(client: Client, access: Mapping[str, str], users: Sequence[User]) -> Ac
     existing = [user for user in users if enabled and user.name in granted]
 
     def accepts(user: User, password: str | None) -> bool:
-        return password is not None and login_works(client.endpoints, access, user.name, password)
+        return password is not None and login_works(client, user.name, password)
 
     return Actual(
         enabled,

@@ -154,7 +154,7 @@ class Client:
         timeout: float = 5,
     ) -> None:
         self.endpoints = list(endpoints)
-        self.files = (ca, certificate, key)
+        self.files = {"ca": ca, "certificate": certificate, "key": key}
         self.user = user
         self.password = password
         self.timeout = timeout
@@ -163,7 +163,7 @@ class Client:
         self._transport = rest.Transport(self._tls_context, allow_http=True)
 
     def _tls_context(self) -> SSLContext:
-        ca, certificate, key = self.files
+        ca, certificate, key = self.files.values()
         try:
             return rest.tls_context(ca, certificate, key)
         except OSError as error:
@@ -332,26 +332,14 @@ class Client:
 
     def at(self, member: Member, timeout: float = 3) -> Client:
         """Return a client for a single member."""
-        ca, certificate, key = self.files
-        return Client(
-            member.client_urls,
-            ca=ca,
-            certificate=certificate,
-            key=key,
-            user=self.user,
-            password=self.password,
-            timeout=timeout,
-        )
+        return Client(member.client_urls, **self.files, user=self.user, password=self.password, timeout=timeout)
 
     def statuses(self, members: Sequence[Member]) -> dict[str, Status | str]:
         """Query each member, and map its ID to its status or to the error."""
-        results: dict[str, Status | str] = {}
-        for member in members:
-            try:
-                results[member.id] = self.at(member).status()
-            except Failed as error:
-                results[member.id] = str(error) if member.client_urls else "it never started"
-        return results
+        return {
+            member.id: status_or_error(self.at(member)) if member.client_urls else "it never started"
+            for member in members
+        }
 
     def transfer_leadership(self, leader: Member, to: Member) -> None:
         """Request a leadership transfer to another voter. The caller must check who the leader is afterwards."""
@@ -367,9 +355,21 @@ class Client:
         ]
 
 
-def create_client(access: Mapping[str, Any], endpoints: Sequence[str]) -> Client:
-    """Create a client for these endpoints from module options: TLS files, user and password."""
-    return Client(endpoints, **{name: access[name] for name in ("ca", "certificate", "key", "user", "password")})
+def create_client(access: Mapping[str, Any], endpoints: Sequence[str], **overrides: Any) -> Client:
+    """Create a client for these endpoints from module options: TLS files, user and password.
+
+    overrides: other arguments of `Client`. With user=None, the client authenticates with its certificate only.
+    """
+    settings = {name: access[name] for name in ("ca", "certificate", "key", "user", "password")}
+    return Client(endpoints, **{**settings, **overrides})
+
+
+def status_or_error(client: Client) -> Status | str:
+    """Return the status of the first endpoint that responds, or the error."""
+    try:
+        return client.status()
+    except Failed as error:
+        return str(error)
 
 
 def revoke_lease(client: Client, lease: str) -> None:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -16,6 +16,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     OutcomeUnknown,
     Status,
     create_client,
+    status_or_error,
 )
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -118,22 +119,25 @@ class State:
 
 
 class Adapter:
-    """Queries every member. urls maps their names to client URLs, and connect creates a client for a list of URLs."""
+    """Queries every member. urls maps their names to client URLs."""
 
     units = frozenset(("etcd.service",))
     leaders = False
 
-    def __init__(self, urls: Mapping[str, str], connect: Callable[[Sequence[str]], Client]) -> None:
-        """Store the connection settings."""
-        self.urls, self.connect = dict(urls), connect
+    def __init__(self, options: Mapping[str, Any]) -> None:
+        """Store the connection settings of the `guard` option."""
+        self.options, self.urls = options, dict(options["members"])
+
+    def _connect(self, urls: Sequence[str]) -> Client:
+        return create_client(self.options["access"], urls)
 
     def load(self) -> State:
         """Load the member list, the alarms and each member's status."""
-        answers: dict[str, Status | str] = {name: self._status(url) for name, url in self.urls.items()}
+        answers = {name: status_or_error(self._connect([url])) for name, url in self.urls.items()}
         reachable = [self.urls[name] for name, response in answers.items() if isinstance(response, Status)]
         if not reachable:
             return State(answers=answers, error="; ".join(str(response) for response in answers.values()))
-        client = self.connect(reachable)
+        client = self._connect(reachable)
         try:
             members, alarms = client.members(), client.alarms()
         except Failed as error:
@@ -142,23 +146,12 @@ class Adapter:
         for member in members:
             if member.name and member.name not in answers:
                 known = next((by_url[url] for url in member.client_urls if url in by_url), None)
-                answers[member.name] = known or self._status(*member.client_urls)
+                answers[member.name] = known or status_or_error(self._connect(member.client_urls))
         return State(members, answers, alarms)
-
-    def _status(self, *urls: str) -> Status | str:
-        try:
-            return self.connect(urls).status()
-        except Failed as error:
-            return str(error)
 
     def switch_over(self, name: str, successor: str) -> None:
         """Transfer the leadership from the member `name` to `successor`."""
-        client = self.connect([self.urls[name]])
+        client = self._connect([self.urls[name]])
         target = next((member.id for member in client.members() if member.name == successor), "")
         with contextlib.suppress(OutcomeUnknown):  # the caller checks the leader afterwards in any case
             client.post("maintenance/transfer-leadership", {"targetID": target})
-
-
-def create_adapter(options: Mapping[str, Any]) -> Adapter:
-    """Create the adapter from the `guard` option."""
-    return Adapter(options["members"], lambda endpoints: create_client(options["access"], endpoints))

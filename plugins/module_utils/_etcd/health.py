@@ -8,7 +8,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client, Member, Status
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
+    Client,
+    Member,
+    Status,
+    status_or_error,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 
@@ -75,12 +80,7 @@ def read(clients: Mapping[str, Client], anonymous: Client | None) -> Reading:
 
     anonymous is a client without user and password. It is None if a certificate is enough, as in Kubernetes' etcd.
     """
-    answers: dict[str, Status | str] = {}
-    for url, client in clients.items():
-        try:
-            answers[url] = client.status()
-        except Failed as error:
-            answers[url] = str(error)
+    answers = {url: status_or_error(client) for url, client in clients.items()}
     reachable = [client for url, client in clients.items() if isinstance(answers[url], Status)]
     if not reachable:
         return Reading(error="; ".join(str(response) for response in answers.values()))

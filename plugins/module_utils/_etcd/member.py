@@ -123,6 +123,16 @@ def check_join(identity: Identity, live: Sequence[Member], unresponsive: Collect
         raise Failed(f"{identity.name} cannot join: {', '.join(joining)} is joining, and members join one at a time")
 
 
+def make_room(client: Client, identity: Identity, live: Sequence[Member]) -> Member | None:
+    """Check that the host can join now, then remove and return its stale member, if any. Raises Failed."""
+    unresponsive = [key for key, response in client.statuses(live).items() if not isinstance(response, Status)]
+    check_join(identity, live, unresponsive)
+    stale_member = find_stale_member(identity, live, unresponsive)
+    if stale_member:
+        client.remove(stale_member.id)
+    return stale_member
+
+
 def find_member(name: str, peer_url: str | None, members: Sequence[Member]) -> Member | None:
     """Find a host's member by peer URL, regardless of the name it started with, or else by name."""
     by_url = [member for member in members if peer_url in member.peer_urls]

@@ -75,7 +75,8 @@ class Apply:
         manifests = [applyset.with_member_label(obj, self.part_of) for obj in applyset.parse(given)]
         declared = [applyset.key(obj) for obj in manifests]
         self._validate_kinds(manifests)
-        recorded = self._read_parent()
+        parent = self.client.get(self._parent_path)
+        recorded = applyset.parse_parent(parent) if parent else Scope()
         members = self._list_members(applyset.scope_of(declared).kinds | recorded.kinds)
         changes = self._dry_run(manifests, members)
         undeclared = applyset.find_prunable(members, declared, recorded)
@@ -106,10 +107,6 @@ class Apply:
             else:
                 lost += unmanaged
         return lost, kept
-
-    def _read_parent(self) -> Scope:
-        parent = self.client.get(self._parent_path)
-        return applyset.parse_parent(parent) if parent else Scope()
 
     def _write_parent(self, scope: Scope) -> None:
         manifest = applyset.parent(self.name, self.namespace, scope)

@@ -72,9 +72,9 @@ def flag_errors(manifests: Mapping[str, str]) -> list[str]:
         binary = Binary.from_manifest(manifests[pod]) if pod in manifests else None
         if binary and binary.has_image():
             flags = {name: flag_value for name, flag_value in binary.flags.items() if name != flag}
-            reason = parse_flag_error(
-                _run_validation(pod, binary, {**flags, **({flag: value} if value else {})}), expected
-            )
+            if value:
+                flags[flag] = value
+            reason = parse_flag_error(_run_validation(pod, binary, flags), expected)
             errors += [f"{pod} rejects its flags: {reason}"] if reason else []
     return errors
 

@@ -21,6 +21,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, trust
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import MERGE, Client, Object
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import CA
 
 #: The ConfigMap in every namespace in which the controller manager publishes the CA bundle for pods.
 ROOT_CA_CONFIGMAP = "kube-root-ca.crt"
@@ -56,25 +57,15 @@ def publish(client: Client, authorities: str, seconds: float, *, check: bool) ->
     }
     workloads, unmanaged = ca_consumers(client.items("/api/v1/pods"), replica_sets)
     digest = hashlib.sha256("".join(sorted(trust.split_pem(authorities))).encode()).hexdigest()[:16]
-    live_workloads = {name: client.get(_path(*name)) for name in workloads}
-    paths = {
-        name: _path(*name) for name, live in live_workloads.items() if live
-    }  # the rest were deleted; their pods follow
-    outdated = [name for name in paths if _recorded_digest(live_workloads[name]) != digest]
+    # Workloads that are not found were deleted; their pods follow.
+    existing = {name: live for name in workloads if (live := client.get(_path(*name)))}
+    outdated = [name for name, live in existing.items() if _recorded_digest(live) != digest]
     if not check:
         for name in outdated:
             template = {"metadata": {"annotations": {CA_DIGEST_ANNOTATION: digest}}}
-            client.request("PATCH", paths[name], {"spec": {"template": template}}, MERGE)
+            client.request("PATCH", _path(*name), {"spec": {"template": template}}, MERGE)
         nodes_down = applyset.count_unready_nodes(client.items("/api/v1/nodes"))
-        unready = until(
-            lambda: [
-                _rollout_problem(client, name, nodes_down)
-                for name in paths
-                if _rollout_problem(client, name, nodes_down)
-            ],
-            seconds,
-            2,
-        )
+        unready = until(lambda: _rollout_problems(client, existing, nodes_down), seconds, 2)
         if unready:
             raise Failed(f"restarted workloads are not ready after {seconds:g} s: {'; '.join(unready)}")
     return ["/".join(name) for name in outdated], unmanaged
@@ -132,15 +123,19 @@ def _path(kind: str, namespace: str, name: str) -> str:
     return f"/apis/apps/v1/namespaces/{namespace}/{_WORKLOADS[kind]}/{name}"
 
 
-def _recorded_digest(workload: Object | None) -> str:
-    metadata = (workload or {}).get("spec", {}).get("template", {}).get("metadata") or {}
+def _recorded_digest(workload: Object) -> str:
+    metadata = workload.get("spec", {}).get("template", {}).get("metadata") or {}
     return str((metadata.get("annotations") or {}).get(CA_DIGEST_ANNOTATION, ""))
 
 
-def _rollout_problem(client: Client, name: tuple[str, str, str], nodes_down: int) -> str:
-    live = client.get(_path(*name))
-    reason = applyset.unready_reason({"apiVersion": "apps/v1", "kind": name[0], **live}, nodes_down) if live else ""
-    return f"{'/'.join(name)}: {reason}" if reason else ""
+def _rollout_problems(client: Client, workloads: Iterable[tuple[str, str, str]], nodes_down: int) -> list[str]:
+    problems = []
+    for name in workloads:
+        live = client.get(_path(*name))
+        reason = applyset.unready_reason({"apiVersion": "apps/v1", "kind": name[0], **live}, nodes_down) if live else ""
+        if reason:
+            problems.append(f"{'/'.join(name)}: {reason}")
+    return problems
 
 
 def trust_problems(
@@ -151,7 +146,7 @@ def trust_problems(
     authorities: private key and certificate in PEM, by secret name: ca, etcd_ca, front_proxy_ca. Each one signs a
     temporary client certificate for the check.
     """
-    ca = trust.CA.read_text(encoding="utf-8")
+    ca = CA.read_text(encoding="utf-8")
     url = f"https://[{address}]:{port}" if ":" in address else f"https://{address}:{port}"
 
     def accepts(name: str, pair: Path) -> bool:
@@ -166,10 +161,8 @@ def trust_problems(
 
     def poll() -> list[str]:
         wrong = [name for name, pair in pairs.items() if accepts(name, pair) != trusted]
-        return [
-            f"certificates signed by kubernetes/{name} are {'refused' if trusted else 'still accepted'}"
-            for name in wrong
-        ]
+        verdict = "refused" if trusted else "still accepted"
+        return [f"certificates signed by kubernetes/{name} are {verdict}" for name in wrong]
 
     with tempfile.TemporaryDirectory(prefix="holdfast-authorities-") as directory:
         pairs = {name: _issue_client_certificate(text, Path(directory), name) for name, text in authorities.items()}

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import shutil
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sized
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -22,7 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import dur
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries, kubeadm, member, static
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries, member, static
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore as kube_restore
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
@@ -30,6 +30,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.clie
     Object,
     parse_timestamp,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import api_unready_reason
 
 HOME = Path("/var/lib/holdfast/kubernetes-drill")
 #: Ports on 127.0.0.1: etcd client, etcd peer and API server.
@@ -103,7 +104,7 @@ def start_from_backup(snapshot: Path, encryption: Path, seconds: float) -> Clien
     start(_UNITS[1], etcd, HOME / "etcd-image", "etcd", etcd_flags(etcd.flags, plan.prepared, plan.name))
     start(_UNITS[0], api, HOME / "api-image", "kube-apiserver", api_flags(api.flags, HOME))
     server = f"https://127.0.0.1:{API}"
-    reason = until(lambda: kubeadm.api_unready_reason(server, kubeadm.PKI / "ca.crt"), seconds, 1)
+    reason = until(lambda: api_unready_reason(server), seconds, 1)
     if reason:
         logs = "\n".join(last_log_lines(unit, 5) for unit in _UNITS)
         raise Failed(f"the drill's API server is not ready after {seconds:g} s: {reason}\n{logs}")
@@ -145,14 +146,14 @@ def verify_write(client: Client) -> None:
         raise Failed("a ConfigMap was written to the restored backup, but a watch did not report it")
 
 
-def drill(place: Path, made: float, seconds: float, clock: Callable[[], float] = time.monotonic) -> dict[str, Any]:
+def drill(place: Path, made: float, seconds: float) -> dict[str, Any]:
     """Test the backup in a directory, taken at Unix time `made`, and return statistics. Raises Failed."""
     clean()
     HOME.mkdir(mode=0o700, parents=True)
-    started_at = clock()
+    started_at = time.monotonic()
     try:
         restored = start_from_backup(place / SNAPSHOT, place / kube_restore.ENCRYPTION.name, seconds)
-        ready_at = clock()
+        ready_at = time.monotonic()
         # Aggregated APIs, such as metrics-server, do not run here.
         paths = [kind.path() for kind in kube.discover_kinds(restored)[0] if kind.plural not in _TRANSIENT]
         stored = list_objects(restored, paths)
@@ -164,12 +165,10 @@ def drill(place: Path, made: float, seconds: float, clock: Callable[[], float] =
         verify_write(restored)
     finally:
         clean()
-    return statistics(stored, ready_at - started_at, clock() - ready_at)
+    return statistics(stored, ready_at - started_at, time.monotonic() - ready_at)
 
 
-def statistics(
-    stored: Mapping[str, Sequence[object] | Mapping[str, object]], up: float, verify: float
-) -> dict[str, Any]:
+def statistics(stored: Mapping[str, Sized], up: float, verify: float) -> dict[str, Any]:
     """Return the counts of verified objects, Secrets and non-empty kinds, and the timings."""
     return {
         "objects": sum(len(by_uid) for by_uid in stored.values()),

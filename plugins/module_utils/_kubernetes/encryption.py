@@ -86,16 +86,14 @@ def await_reload(server: str, kubeconfig: Path, seconds: float) -> None:
         raise Failed(f"{server}: {reason}, {seconds:g} s after it was written")
 
 
-def rewrite(client: Client) -> None:
-    """Rewrite every Secret unchanged. One that is concurrently updated or deleted needs no rewrite."""
+def reencrypt(client: Client, etcd: Etcd) -> Counter[str]:
+    """Re-encrypt Secrets and count them in etcd by key. Raises Failed unless all use the first key.
+
+    Every Secret is rewritten unchanged. One that is concurrently updated or deleted needs no rewrite.
+    """
     for secret in client.items("/api/v1/secrets"):
         path = f"/api/v1/namespaces/{secret['metadata']['namespace']}/secrets/{secret['metadata']['name']}"
         client.request_unless_stale("PUT", path, {"apiVersion": "v1", "kind": "Secret", **secret})
-
-
-def reencrypt(client: Client, etcd: Etcd) -> Counter[str]:
-    """Re-encrypt Secrets and count them in etcd by key. Raises Failed unless all use the first key."""
-    rewrite(client)
     name, counts = write_key_name(), count_by_key(stored_secrets(etcd))
     remaining = {key or "no key": number for key, number in counts.items() if key != name}
     if remaining:

@@ -1,11 +1,25 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Kubernetes brings to the shared operations."""
+"""What Kubernetes brings to the shared operations: its guard, and the status of this host's control plane."""
 
 from __future__ import annotations
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import guard, status
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
 
-HOOKS = Hooks(guards={"kubernetes": guard.create_adapter}, statuses={"kubernetes": status.report})
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd import hooks as etcd
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import guard
+from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+
+
+def report(options: Mapping[str, Any], service: str) -> Report:
+    """Report the node's status. Leadership comes from etcd, which keeps serving even if the API server is down."""
+    status = etcd.report(options, service)
+    unready = guard.api_unready_reason(options["servers"][options["name"]])
+    return replace(status, serving=False, problems=[*status.problems, f"API server: {unready}"]) if unready else status
+
+
+HOOKS = Hooks(guards={"kubernetes": guard.Adapter}, statuses={"kubernetes": report})

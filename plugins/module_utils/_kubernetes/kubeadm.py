@@ -15,16 +15,19 @@ import os
 import re
 import shutil
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client
 
 KUBERNETES = Path("/etc/kubernetes")
 PKI = KUBERNETES / "pki"
+#: The cluster CA bundle.
+CA = PKI / "ca.crt"
 ADMIN = KUBERNETES / "admin.conf"
 KUBELET = KUBERNETES / "kubelet.conf"
 MANIFESTS = KUBERNETES / "manifests"
@@ -77,16 +80,6 @@ def membership_state(host: HostState, *, live: bool) -> str:
     if host.unfinished == "init":
         return BOOTSTRAPPING
     return JOINABLE if live else UNFORMED
-
-
-def api_unready_reason(address: str, ca: Path) -> str:
-    """Return why the API server at a base URL is not ready; empty if it is. The check needs no authentication."""
-    return member.probe(member.Ready(f"{address}/readyz", ca=str(ca)))
-
-
-def version(program: str = "kubeadm") -> str:
-    """Return the version of a kubeadm binary, such as v1.36.3."""
-    return run([program, "version", "-o", "short"]).out.strip()
 
 
 def pin_config(config: str, kubernetes: str, etcd: str = "", data: Path | None = None) -> str:
@@ -170,7 +163,8 @@ class Kubeadm:
 
     def __init__(self, config: str, *, etcd: str = "", program: str = "kubeadm") -> None:
         """Store the configuration, pinned to the binary's version and this host's etcd; see `pin_config`."""
-        self.program, self.version = program, version(program)
+        self.program = program
+        self.version = run([program, "version", "-o", "short"]).out.strip()  # such as v1.36.3
         self.config = pin_config(config, self.version, etcd, etcd_data_dir())
 
     def __call__(self, *argv: str, timeout: float = 120, env: dict[str, str] | None = None) -> CommandResult:
@@ -210,10 +204,12 @@ class Kubeadm:
             for kind in ("key", "crt"):
                 Path(directory, f"{name}.{kind}").replace(PKI / f"{name}.{kind}")
 
-    def _start_operation(self, operation: str, cluster: str) -> _InProgress:
+    @contextmanager
+    def _operation(self, operation: str, cluster: str) -> Iterator[bool]:
         """Start a bootstrap or join, or resume one: kubeadm's phases are repeatable, but its preflight checks are not.
 
-        An aborted restore is not resumed; only its certificates are kept.
+        An aborted restore is not resumed; only its certificates are kept. The operation is marked as in progress until
+        the context ends without an error. Yields whether one was interrupted.
         """
         interrupted = read_host_state().unfinished
         shutil.rmtree(STOPPED, ignore_errors=True)
@@ -222,11 +218,14 @@ class Kubeadm:
         self.config = ignore_preflight_check(
             self.config, "all" if interrupted not in ("", RESTORE) else check_data_dir(cluster)
         )
-        return _InProgress(operation)
+        resumed = IN_PROGRESS_MARKER.exists()
+        durable.write(IN_PROGRESS_MARKER, f"{operation}\n")
+        yield resumed
+        IN_PROGRESS_MARKER.unlink()
 
     def bootstrap(self) -> None:
         """Bootstrap a cluster, or resume an interrupted bootstrap."""
-        with self._start_operation("init", self.config):
+        with self._operation("init", self.config):
             self("init", "--skip-token-print", timeout=_KUBEADM_TIMEOUT)
 
     def issue_node_credentials(self, node: str) -> dict[str, str]:
@@ -238,7 +237,7 @@ class Kubeadm:
         kubeconfig = self("kubeconfig", "user", *name, "--validity-period", "1h").out
         return dict(re.findall(r"(?m)^ +(client-(?:certificate|key)-data): (\S+)$", kubeconfig))
 
-    def join(self, user: dict[str, str], server: str, ca: Path = PKI / "ca.crt", cluster: str = "") -> None:
+    def join(self, user: dict[str, str], server: str, ca: Path = CA, cluster: str = "") -> None:
         """Join the cluster at the URL `server` as a kubeconfig user, or resume an interrupted join.
 
         cluster: the cluster's configuration, for a control plane node.
@@ -246,7 +245,7 @@ class Kubeadm:
         DISCOVERY.parent.mkdir(mode=0o755, exist_ok=True)
         durable.write(DISCOVERY, discovery_kubeconfig(user, server, ca.read_bytes()), 0o600)
         try:
-            with self._start_operation("join", cluster) as resumed:
+            with self._operation("join", cluster) as resumed:
                 # The kubelet has credentials, so its Node exists, and kubeadm would reject the duplicate name.
                 skip_flags = ["--skip-phases=kubelet-start"] if resumed and KUBELET.is_file() else []
                 self("join", *skip_flags, timeout=_KUBEADM_TIMEOUT)
@@ -254,34 +253,14 @@ class Kubeadm:
             DISCOVERY.unlink()
 
 
-class _InProgress:
-    """Context that marks a kubeadm operation as in progress. Entering returns whether one was interrupted."""
-
-    def __init__(self, operation: str) -> None:
-        self.operation = operation
-
-    def __enter__(self) -> bool:
-        resumed = IN_PROGRESS_MARKER.exists()
-        durable.write(IN_PROGRESS_MARKER, f"{self.operation}\n")
-        return resumed
-
-    def __exit__(self, kind: object, *_: object) -> None:
-        if kind is None:
-            IN_PROGRESS_MARKER.unlink()
-
-
 def discovery_kubeconfig(user: dict[str, str], server: str, ca: bytes) -> str:
     """Return the discovery kubeconfig that kubeadm uses to find the cluster and authenticate the join."""
+    cluster = {"server": server, "certificate-authority-data": base64.b64encode(ca).decode()}
     return json.dumps(
         {
             "apiVersion": "v1",
             "kind": "Config",
-            "clusters": [
-                {
-                    "name": "site",
-                    "cluster": {"server": server, "certificate-authority-data": base64.b64encode(ca).decode()},
-                }
-            ],
+            "clusters": [{"name": "site", "cluster": cluster}],
             "users": [{"name": "joins", "user": user}],
             "contexts": [{"name": "join", "context": {"cluster": "site", "user": "joins"}}],
             "current-context": "join",

@@ -21,6 +21,7 @@ Taint = dict[str, str]
 MANAGER = "holdfast-nodes"
 #: Annotation that lists the managed taints. The taint list is atomic (`listType=atomic`), so managedFields cannot.
 _MANAGED_TAINTS = "platform.holdfast/taints"
+_PARTS = ("labels", "annotations", "taints")
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 #: Attempts per node when a concurrent write causes a conflict.
 _TRIES = 5
@@ -76,9 +77,6 @@ def _problems(where: str, node: Mapping[str, Any]) -> list[str]:
             problems.append(f"{taint_path}: {pair[0]} with {pair[1]} is declared twice; remove the duplicate")
         seen.add(pair)
     return problems
-
-
-_PARTS = ("labels", "annotations", "taints")
 
 
 def _taint(declared: Mapping[str, Any]) -> Taint:

@@ -14,13 +14,15 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client, Status
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client, Status, status_or_error
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import member as kube_member
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import static
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import api_unready_reason
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import STOPPED
 
 ENCRYPTION = Path("/etc/holdfast/kubernetes/encryption.yaml")
 
@@ -45,9 +47,9 @@ def prepare_control_plane(kubeadm: kubernetes_kubeadm.Kubeadm, members: Mapping[
     # Without data, such a member refuses to start instead of bootstrapping a new cluster.
     initial_flags = f"    - --initial-cluster={initial_cluster}\n    - --initial-cluster-state=existing\n"
     manifests["etcd"] = static.with_initial_cluster(manifests["etcd"], initial_flags)
-    static.STOPPED_MANIFESTS.mkdir(mode=0o700, exist_ok=True)
+    STOPPED.mkdir(mode=0o700, exist_ok=True)
     for pod, manifest in manifests.items():
-        durable.write(static.STOPPED_MANIFESTS / f"{pod}.yaml", manifest, 0o600)
+        durable.write(STOPPED / f"{pod}.yaml", manifest, 0o600)
 
 
 def finalize_control_plane(kubeadm: kubernetes_kubeadm.Kubeadm, name: str, seconds: float) -> None:
@@ -61,9 +63,7 @@ def finalize_control_plane(kubeadm: kubernetes_kubeadm.Kubeadm, name: str, secon
 def preflight_problems(copy: Path) -> list[str]:
     """Return why the API server could not restart. copy: the encryption configuration saved with the snapshot."""
     reasons = []
-    if not (
-        static.current_manifests()["kube-apiserver"] or (static.STOPPED_MANIFESTS / "kube-apiserver.yaml").is_file()
-    ):
+    if not (static.current_manifests()["kube-apiserver"] or (STOPPED / "kube-apiserver.yaml").is_file()):
         reasons.append("this host has no API server manifest; deploy the site first")
     if static.read_restart_state() == static.BUSY:
         reasons.append("another run is restarting the control plane on this host; wait for it to finish")
@@ -82,29 +82,22 @@ def check_sole_survivor(own: Client, peers: Mapping[str, Client]) -> None:
     A split-brain cluster cannot be merged. The local member need not respond: a restarted kubelet waits for the API
     before it starts etcd. Raises Failed.
     """
-    if (static.STOPPED_MANIFESTS / "kube-apiserver.yaml").exists():
+    if (STOPPED / "kube-apiserver.yaml").exists():
         return
     if not static.current_manifests()["etcd"]:
         raise Failed(
             f"nothing was changed: {kubernetes_kubeadm.MANIFESTS} has no etcd manifest, so this host has nothing to "
             "recover from"
         )
-    own_status = _status(own)
-    if own_status and own_status.leader != "0":
+    own_status = status_or_error(own)
+    if isinstance(own_status, Status) and own_status.leader != "0":
         raise Failed("nothing was changed: etcd has a leader, so it has not lost quorum; see `holdfast verify`")
-    responding = [name for name, peer in peers.items() if _status(peer)]
+    responding = [name for name, peer in peers.items() if isinstance(status_or_error(peer), Status)]
     if responding:
         raise Failed(
             f"nothing was changed: the etcd member on {', '.join(responding)} still responds. Recover other members "
             "until a majority responds; if they are permanently lost, replace all hosts except this one with empty ones"
         )
-
-
-def _status(member: Client) -> Status | None:
-    try:
-        return member.status()
-    except Failed:
-        return None
 
 
 def with_force_new_cluster(manifest: str) -> str:
@@ -118,7 +111,7 @@ def force_new_cluster(own: Client, server: str, seconds: float) -> None:
 
     An interrupted recovery is repeated from the start.
     """
-    stopped_manifest = static.STOPPED_MANIFESTS / "etcd.yaml"
+    stopped_manifest = STOPPED / "etcd.yaml"
     for forced in (True, False):
         static.stop(["kube-apiserver", "etcd"], seconds, kill=True)
         manifest = _FORCED.sub("", stopped_manifest.read_text(encoding="utf-8"))
@@ -129,22 +122,15 @@ def force_new_cluster(own: Client, server: str, seconds: float) -> None:
 
 
 def start_api_server(server: str, seconds: float) -> None:
-    """Start this host's API server and restart the components that watch it. Raises Failed."""
+    """Start this host's API server and restart the components that watched the old history. Raises Failed."""
     static.start_all()
-    reason = until(
-        lambda: kubernetes_kubeadm.api_unready_reason(server, kubernetes_kubeadm.PKI / "ca.crt"), seconds, 0.5
-    )
+    reason = until(lambda: api_unready_reason(server), seconds, 0.5)
     if reason:
         raise Failed(f"{server} is not ready after {seconds:g} s: {reason}")
-    restart_watchers()
-    static.release()
-
-
-def restart_watchers() -> None:
-    """Restart the components on this host that hold watches on the old history."""
     for pod in ("kube-controller-manager", "kube-scheduler"):
         run(["pkill", "-TERM", "-x", static.PROCESSES[pod]], check=False)
-    run(["systemctl", "restart", "kubelet.service"])
+    run(["systemctl", "restart", static.KUBELET])
+    static.release()
 
 
 def parse_keys(text: str) -> dict[str, str]:
@@ -159,7 +145,7 @@ def merge_keys(today: str, from_backup: str) -> str:
     if not missing:
         return today
     last = list(_KEY.finditer(today))[-1]
-    indent = last.group(0)[: len(last.group(0)) - len(last.group(0).lstrip())]
+    indent = last[0].partition("-")[0]
     added = "".join(f"\n{indent}- {{name: {name}, secret: {backup_keys[name]}}}" for name in missing)
     return today[: last.end()] + added + today[last.end() :]
 

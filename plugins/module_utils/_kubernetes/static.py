@@ -20,7 +20,7 @@ from pathlib import Path
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import host_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
     Client,
     Object,
@@ -40,9 +40,6 @@ PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 
 #: Their process names, which the kernel truncates to 15 characters.
 PROCESSES = {pod: pod[:15] for pod in PODS}
-
-#: Holds the manifests of stopped pods.
-STOPPED_MANIFESTS = STOPPED
 
 #: The systemd unit that runs the pods.
 KUBELET = "kubelet.service"
@@ -90,11 +87,9 @@ def tag(manifest: str) -> str:
 def with_initial_cluster(manifest: str, first: str) -> str:
     """Return an etcd manifest with its initial cluster flags replaced by the given lines, one flag per line."""
     match = _INITIAL_CLUSTER_FLAGS.search(manifest)
-    return (
-        manifest[: match.start()] + first + _INITIAL_CLUSTER_FLAGS.sub("", manifest[match.start() :])
-        if match
-        else manifest
-    )
+    if not match:
+        return manifest
+    return manifest[: match.start()] + first + _INITIAL_CLUSTER_FLAGS.sub("", manifest[match.start() :])
 
 
 def changed_manifests(before: Mapping[str, str], after: Mapping[str, str]) -> dict[str, str]:
@@ -122,11 +117,11 @@ def stop(pods: Sequence[str], seconds: float, *, kill: bool = False) -> None:
         host_lock.hold("kubernetes", [KUBELET])
         RESTART_MARKER.touch()
         run(["systemctl", "stop", KUBELET])
-    STOPPED_MANIFESTS.mkdir(mode=0o700, exist_ok=True)
+    STOPPED.mkdir(mode=0o700, exist_ok=True)
     for pod in pods:
         manifest = MANIFESTS / f"{pod}.yaml"
         if manifest.exists():
-            manifest.replace(STOPPED_MANIFESTS / manifest.name)
+            manifest.replace(STOPPED / manifest.name)
 
     def running() -> list[str]:
         pids_by_pod = {pod: processes(pod) for pod in pods}
@@ -155,7 +150,7 @@ def _read(file: Path) -> str:
 
 def start(pod: str) -> None:
     """Move a pod's manifest back into place."""
-    manifest = STOPPED_MANIFESTS / f"{pod}.yaml"
+    manifest = STOPPED / f"{pod}.yaml"
     if manifest.exists():
         manifest.replace(MANIFESTS / manifest.name)
 
@@ -210,9 +205,9 @@ class RolledBackError(Failed):
 class Pods:
     """The static pods of one node, as seen through the API."""
 
-    def __init__(self, client: Client, node: str, clock: Clock = REAL) -> None:
-        """Store the client, node name and clock."""
-        self.client, self.node, self.clock = client, node, clock
+    def __init__(self, client: Client, node: str) -> None:
+        """Store the client and node name."""
+        self.client, self.node = client, node
 
     def _pod(self, pod: str) -> Object | None:
         return self.client.get(f"{_POD}/{pod}-{self.node}")
@@ -252,7 +247,7 @@ class Pods:
             stop(others, seconds)
             stopped_at = time.time()
             for pod, manifest in manifests.items():
-                durable.write(STOPPED_MANIFESTS / f"{pod}.yaml", manifest, 0o600)
+                durable.write(STOPPED / f"{pod}.yaml", manifest, 0o600)
         finally:
             start_all()
         for pod in first + others:
@@ -264,16 +259,16 @@ class Pods:
         A kubelet of a different version may treat a pod as changed and recreate it, a few seconds after starting.
         """
         seen: list[tuple[str, str]] = []
-        since = self.clock.now()
+        since = time.monotonic()
 
         def poll() -> str:
             nonlocal seen, since
             pods = {pod: self._pod(pod) for pod in PODS}
             current = [(_hash(pod), str(_started_at(pod))) for pod in pods.values()]
             if current != seen:
-                seen, since = current, self.clock.now()
+                seen, since = current, time.monotonic()
             problems = [f"{pod}: {reason}" for pod, live in pods.items() if (reason := pod_problem(live))]
-            if not problems and self.clock.now() - since < _STABLE_SECONDS:
+            if not problems and time.monotonic() - since < _STABLE_SECONDS:
                 return "static pods restarted moments ago"
             return "; ".join(problems)
 
@@ -288,7 +283,7 @@ class Pods:
             except UnreachableError as error:  # this is the cluster's only API server
                 return str(error)
 
-        return until(tolerant_poll, seconds, 1, self.clock)
+        return until(tolerant_poll, seconds, 1)
 
     def _wait(self, pod: str, check: Callable[[Object | None], str], seconds: float) -> None:
         reason = self._until(lambda: check(self._pod(pod)), seconds)
@@ -327,7 +322,7 @@ def not_restarted_since(pod: Object | None, than: float) -> str:
     return "" if _started_at(pod) + 1 >= than else "the kubelet has not restarted it"
 
 
-def last_log_lines(pod: str, lines: int = 5) -> str:
+def last_log_lines(pod: str) -> str:
     """Return the last log lines of a pod's newest container."""
     logs = sorted(Path("/var/log/containers").glob(f"{pod}-*.log"), key=lambda path: path.stat().st_mtime)
-    return run(["tail", "-n", str(lines), str(logs[-1])], check=False).out if logs else ""
+    return run(["tail", "-n", "5", str(logs[-1])], check=False).out if logs else ""

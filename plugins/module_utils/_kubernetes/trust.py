@@ -19,13 +19,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import (
     ADMIN,
+    CA,
     KUBELET,
     KUBERNETES,
     PKI,
 )
-
-#: The cluster CA bundle.
-CA = PKI / "ca.crt"
 
 #: One certificate signed by each CA on a control plane node; kubeadm renews all certificates together.
 LEAVES = {

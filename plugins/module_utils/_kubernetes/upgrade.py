@@ -102,18 +102,15 @@ def upgrade_node(name: str, target: str, timeout: float, guarded: Guarded, *, ch
     if not node_problem(client.get(f"/api/v1/nodes/{name}"), target):
         return False
 
+    def poll() -> str:
+        unhealthy = cluster_member.probe(cluster_member.Ready(_HEALTHZ))
+        return unhealthy or node_problem(client.get(f"/api/v1/nodes/{name}"), target)
+
     def restart_kubelet() -> None:
         # The preflight conditions were checked earlier, and the static pods are already upgraded.
         run(["kubeadm", "upgrade", "node", "--skip-phases=preflight,control-plane"], timeout=300)
         run(["systemctl", "restart", "kubelet.service"])
-        problem = until(
-            lambda: (
-                cluster_member.probe(cluster_member.Ready(_HEALTHZ))
-                or node_problem(client.get(f"/api/v1/nodes/{name}"), target)
-            ),
-            timeout,
-            1,
-        )
+        problem = until(poll, timeout, 1)
         if problem:
             raise Failed(f"{name}: {problem}, {timeout:g} s after its kubelet was restarted")
         if guarded:

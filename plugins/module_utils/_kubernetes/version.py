@@ -76,10 +76,7 @@ def removed_apis(metrics: str) -> dict[str, str]:
     for labels in _REMOVED.findall(metrics):
         label_values = dict(re.findall(r'(\w+)="([^"]*)"', labels))
         if label_values.get("removed_release"):
-            name = "/".join(
-                part
-                for part in (label_values.get("group"), label_values.get("version"), label_values.get("resource"))
-                if part
-            )
+            parts = [label_values.get(label) for label in ("group", "version", "resource")]
+            name = "/".join(filter(None, parts))
             removals[name] = label_values["removed_release"]
     return removals

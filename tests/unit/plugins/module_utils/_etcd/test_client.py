@@ -585,7 +585,7 @@ def test_declared_users_roles_and_password_matches_are_read(
     )
     client = Client([server_a.url], **files, user="root", password="right")
     users = [User("root", "right", role="root"), User("pg", password, ("/pg/",)), User("new", password)]
-    assert auth.read(client, files, users) == auth.Actual(
+    assert auth.read(client, users) == auth.Actual(
         enabled=True,
         users={"pg": frozenset({"pg"}), "root": frozenset({"root"})},
         roles={
@@ -611,12 +611,12 @@ def test_auth_steps_are_replanned_after_a_lost_response(start: Start, files: Fil
 def test_new_cluster_has_no_users_or_roles(start: Start, files: Files) -> None:
     server_a = start(auth__authenticate=NOT_ENABLED, auth__status={}, auth__user__list={}, auth__role__list={})
     client = Client([server_a.url], **files, user="root", password="s3cret")
-    assert auth.read(client, files, [User("pg", "x")]) == auth.Actual()
+    assert auth.read(client, [User("pg", "x")]) == auth.Actual()
 
 
 def test_login_check_raises_errors_other_than_a_wrong_password(start: Start, files: Files) -> None:
     with pytest.raises(Refused, match="no leader"):
-        auth.login_works([start(auth__authenticate=NO_LEADER).url], files, "pg", "x")
+        auth.login_works(Client([start(auth__authenticate=NO_LEADER).url], **files), "pg", "x")
 
 
 # Health

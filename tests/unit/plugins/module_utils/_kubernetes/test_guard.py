@@ -18,6 +18,10 @@ HEALTHY = Etcd(MEMBERS, {name: Status(name, name, "a", "3.6.8", 1, 1, 1, False) 
 DOWN = replace(HEALTHY, answers={**HEALTHY.answers, "c": "no response"})
 
 
+def state(etcd: Etcd, unready: dict[str, str]) -> State:
+    return State(**vars(etcd), unready=unready)
+
+
 @pytest.mark.parametrize(
     ("etcd", "unready", "name", "reasons"),
     [
@@ -40,12 +44,12 @@ DOWN = replace(HEALTHY, answers={**HEALTHY.answers, "c": "no response"})
 def test_guard_lists_reasons_not_to_stop_a_control_plane_node(
     etcd: Etcd, unready: dict[str, str], name: str, reasons: list[str]
 ) -> None:
-    assert State(etcd, unready).reasons(name) == reasons
+    assert state(etcd, unready).reasons(name) == reasons
 
 
 def test_api_server_that_was_ready_before_must_be_ready_afterwards() -> None:
-    broken = State(HEALTHY, {"a": "status 500"})
-    assert broken.missing("a", State(HEALTHY)) == ["its API server is not ready: status 500"]
+    broken = state(HEALTHY, {"a": "status 500"})
+    assert broken.missing("a", state(HEALTHY, {})) == ["its API server is not ready: status 500"]
     assert broken.missing("a", None) == ["its API server is not ready: status 500"]
     assert broken.missing("a", broken) == []
-    assert broken.missing("b", State(HEALTHY)) == []
+    assert broken.missing("b", state(HEALTHY, {})) == []

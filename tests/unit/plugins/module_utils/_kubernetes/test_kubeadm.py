@@ -318,7 +318,7 @@ class Machine:
         self.manifests, self.aside = root / "manifests", root / "aside"
         self.manifests.mkdir()
         monkeypatch.setattr(static, "MANIFESTS", self.manifests)
-        monkeypatch.setattr(static, "STOPPED_MANIFESTS", self.aside)
+        monkeypatch.setattr(static, "STOPPED", self.aside)
         monkeypatch.setattr(static, "run", self.run)
         monkeypatch.setattr(static, "processes", self.processes)
         for name in static.PODS:

@@ -6,11 +6,10 @@
 from __future__ import annotations
 
 from pathlib import Path
-from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Status
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore, static
 
@@ -35,10 +34,10 @@ class Member:
     def __init__(self, leader: str | None) -> None:
         self.leader = leader
 
-    def status(self) -> Any:
+    def status(self) -> Status:
         if self.leader is None:
             raise Failed("no response")
-        return SimpleNamespace(leader=self.leader)
+        return Status("https://a:2379", "1", self.leader, "3.6.8", 1, 1, 1, False)
 
 
 @pytest.mark.parametrize(
@@ -54,7 +53,7 @@ class Member:
 def test_only_the_sole_surviving_member_may_force_a_new_cluster(
     own_leader: str | None, peers: list[str | None], reason: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(static, "STOPPED_MANIFESTS", tmp_path)
+    monkeypatch.setattr(restore, "STOPPED", tmp_path)
     monkeypatch.setattr(static, "MANIFESTS", tmp_path / "manifests")
     peer_members = dict(zip("bc", map(Member, peers), strict=True))
     with pytest.raises(Failed, match="has no etcd"):
