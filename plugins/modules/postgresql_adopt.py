@@ -131,12 +131,10 @@ def adopt_server(module: AnsibleModule, server: adopt.Server, settings: dict[str
     adopt.stop_server(server)
     try:
         adopt.copy_data(server, staging, settings)
-        adopt.prepare(
-            instance,
-            params["parameters"],
-            steps.connector(instance),
-            lambda session: steps.set_passwords(session, params["passwords"], params["replication_user"]),
-        )
+        adopt.enable_checksums(instance)
+        with recovery.temporary_server(instance, params["parameters"], "the copied data") as session:
+            adopt.create_rewind_role(session)
+            steps.set_passwords(session, params["passwords"], params["replication_user"])
         steps.delete_dcs_keys(params)
         staging.rename(data)
     except (Failed, OSError, driver.Error):

@@ -142,8 +142,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore as rules
@@ -259,10 +258,7 @@ def main() -> None:
     if module.params["step"] not in ("inspect", "stop", "release"):
         driver.require(module)
     with driver.report_errors(module):
-        try:
-            module.exit_json(**run_step(module))
-        except (patroni_rest.FailedError, patroni_rest.UnreachableError) as error:
-            raise Failed(f"Patroni: {error}") from error
+        module.exit_json(**run_step(module))
 
 
 if __name__ == "__main__":

@@ -144,11 +144,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, host_lock, unfinished
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
-    driver,
-    patroni_rest,
-    upgrade_preflight,
-)
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, upgrade_preflight
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade_steps as steps
 
@@ -241,8 +237,6 @@ def main() -> None:
     with driver.report_errors(module):
         try:
             module.exit_json(**{"changed": False, **run_step(module.params, check_mode=module.check_mode)})
-        except (patroni_rest.FailedError, patroni_rest.UnreachableError) as error:
-            raise Failed(f"Patroni: {error}") from error
         except OSError as error:
             raise Failed(str(error)) from error
 

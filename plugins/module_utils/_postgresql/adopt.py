@@ -12,7 +12,7 @@ from __future__ import annotations
 import json
 import re
 import shutil
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, recovery
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import normalize_locale
 
@@ -224,36 +223,16 @@ def copy_data(server: Server, staging: Path, settings: Mapping[str, str]) -> Non
 
 def create_rewind_role(session: Any) -> None:
     """Create the pg_rewind role, which Patroni creates only when it bootstraps a cluster itself."""
-    if recovery.query(session, "SELECT 1 FROM pg_roles WHERE rolname = 'rewind'") is None:
-        recovery.query(session, "CREATE ROLE rewind LOGIN")
+    if driver.query(session, "SELECT 1 FROM pg_roles WHERE rolname = 'rewind'") is None:
+        driver.query(session, "CREATE ROLE rewind LOGIN")
     for function in REWIND_FUNCTIONS:
-        recovery.query(session, f"GRANT EXECUTE ON FUNCTION pg_catalog.{function} TO rewind")
+        driver.query(session, f"GRANT EXECUTE ON FUNCTION pg_catalog.{function} TO rewind")
 
 
-def prepare(
-    place: recovery.Instance, parameters: Mapping[str, Any], connect: Callable[[], Any], then: Callable[[Any], None]
-) -> None:
-    """Enable checksums and create the member roles in the copied data, then call `then` in a session. Raises Failed."""
+def enable_checksums(place: recovery.Instance) -> None:
+    """Enable checksums in the copied data, unless it has them. Raises Failed."""
     if recovery.controldata(place).get("Data page checksum version", "0") == "0":
         run([f"{place.bin}/pg_checksums", "--enable", "-D", place.data], user="postgres", timeout=86400)
-    recovery.start(place, parameters)
-    try:
-        sessions: list[Any] = []
-
-        def connection_error() -> str:
-            try:
-                sessions.append(connect())
-            except driver.Error as error:
-                return str(error).strip()
-            return ""
-
-        if reason := until(connection_error, 300):
-            raise Failed(f"PostgreSQL failed to start on the copied data: {reason}\n{recovery.recent_log(place.unit)}")
-        create_rewind_role(sessions[0])
-        then(sessions[0])
-        sessions[0].close()
-    finally:
-        recovery.stop(place)
 
 
 def check_adoptable(

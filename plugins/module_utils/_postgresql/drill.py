@@ -8,6 +8,7 @@ from __future__ import annotations
 import shutil
 import time
 from collections.abc import Callable, Mapping
+from contextlib import closing
 from datetime import datetime, timezone
 from functools import partial
 from pathlib import Path
@@ -21,6 +22,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 
 UNIT = "holdfast-postgresql-drill"
 
+_DATABASES = "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY datname"
 
 _OBJECTS = """
 SELECT count(*) FILTER (WHERE relkind IN ('r', 'm')), count(*) FILTER (WHERE relkind = 'i') FROM pg_class
@@ -37,17 +39,8 @@ WHERE c.relkind IN ('r', 'm') AND n.nspname NOT IN ('pg_catalog', 'information_s
 def drill_instance(params: Mapping[str, Any]) -> server.Instance:
     """Return the drill's server instance."""
     memory = str(params["parameters"].get("shared_buffers", "128MB"))
-    return server.Instance(
-        params["bin_dir"], params["data_dir"], UNIT, params["stanza"], port=5499, archive=False, memory=memory
-    )
-
-
-def connect(where: server.Instance, database: str = "postgres", **login: str) -> Any:
-    """Open a session as the superuser, or with the user and password in `login`."""
-    credentials = {"user": "postgres", "passfile": "/dev/null", **login}
-    session = driver.connect(host=where.sockets, port=where.port, dbname=database, connect_timeout=10, **credentials)
-    session.autocommit = True
-    return session
+    location = params["bin_dir"], params["data_dir"], UNIT, params["stanza"]
+    return server.Instance(*location, port=5499, archive=False, memory=memory, options=None)
 
 
 def restore(given: Mapping[str, Any]) -> dict[str, Any]:
@@ -59,14 +52,12 @@ def restore(given: Mapping[str, Any]) -> dict[str, Any]:
     fetch_seconds = server.fetch(instance, target, backup, given["timeout"])
     started = time.monotonic()
     server.start(instance, given["parameters"])
-    reached = server.wait(
-        instance, target, lambda: connect(instance), driver.Error, timeout=given["timeout"], today=given["parameters"]
-    )
+    reached = server.wait(instance, target, timeout=given["timeout"], today=given["parameters"])
     problem = server.check_wal_complete(reached, catalog.repositories, backup, target.timeline)
     if problem:
         raise Failed(problem)
     now = datetime.now(timezone.utc)
-    server.promote(lambda: connect(instance))
+    server.promote(instance)
     last_commit = datetime.fromisoformat(reached.time.replace("Z", "+00:00")) if reached.time else None
     return {
         "backup": backup.label,
@@ -80,31 +71,31 @@ def restore(given: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
+def count_objects(instance: server.Instance) -> dict[str, int]:
+    """Return the number of databases, tables, indexes and rows. Counting the rows reads every table."""
+    with closing(instance.connect()) as session:
+        databases = driver.rows(session, _DATABASES)
+    counts = {"databases": len(databases), "tables": 0, "indexes": 0, "rows": 0}
+    for (database,) in databases:
+        with closing(instance.connect(database)) as session:
+            tables, indexes = driver.query(session, _OBJECTS)
+            counts["tables"] += tables
+            counts["indexes"] += indexes
+            for (count,) in driver.rows(session, _TABLES):
+                counts["rows"] += driver.query(session, count)[0]
+    return counts
+
+
 def verify(params: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
     """Verify the restored server and return the metrics and the problems."""
     instance = drill_instance(params)
-    started, problems, counts = time.monotonic(), [], {"databases": 0, "tables": 0, "indexes": 0, "rows": 0}
-    session = connect(instance)
-    with session.cursor() as cursor:
-        cursor.execute("SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY datname")
-        databases = [row[0] for row in cursor.fetchall()]
-    session.close()
-    for database in databases:
-        session = connect(instance, database)
-        tables, indexes = server.query(session, _OBJECTS)
-        with session.cursor() as cursor:
-            cursor.execute(_TABLES)
-            for (count,) in cursor.fetchall():
-                counts["rows"] += server.query(session, count)[0]
-        session.close()
-        counts.update(
-            databases=counts["databases"] + 1, tables=counts["tables"] + tables, indexes=counts["indexes"] + indexes
-        )
-    problems += run_check("pg_amcheck", partial(check_structure, params, instance))
+    started = time.monotonic()
+    counts = count_objects(instance)
+    problems = run_check("pg_amcheck", partial(check_structure, params, instance))
     for item in params["queries"]:
         problems += run_check(f"{item['database']}: {item['query']}", partial(check_query, instance, item))
     for role, password in params["logins"].items():
-        problems += run_check(f"role {role}", partial(connect, instance, user=role, password=password))
+        problems += run_check(f"role {role}", partial(instance.connect, user=role, password=password))
     problems += run_check("write test", partial(check_write, instance))
     return {
         **counts,
@@ -118,7 +109,7 @@ def run_check(what: str, action: Callable[[], Any]) -> list[str]:
     try:
         action()
     except driver.Error as error:
-        return [f"{what}: {' '.join(str(error).split())}"]
+        return [f"{what}: {driver.error_text(error)}"]
     except Failed as error:
         return [f"{what}: {error}"]
     return []
@@ -135,11 +126,8 @@ def check_structure(params: Mapping[str, Any], instance: server.Instance) -> Non
 
 def check_query(instance: server.Instance, item: Mapping[str, str]) -> None:
     """Run a query and compare its first value with the expected one."""
-    session = connect(instance, item["database"])
-    try:
-        row = server.query(session, item["query"])
-    finally:
-        session.close()
+    with closing(instance.connect(item["database"])) as session:
+        row = driver.query(session, item["query"])
     value = "no row" if not row else str(row[0])
     if value != item["expect"]:
         raise Failed(f"returned {value}, expected {item['expect']}")
@@ -147,14 +135,11 @@ def check_query(instance: server.Instance, item: Mapping[str, str]) -> None:
 
 def check_write(instance: server.Instance) -> None:
     """Write a row and read it back."""
-    session = connect(instance)
-    try:
-        server.query(session, "CREATE TABLE public.holdfast_drill AS SELECT 42 AS answer")
-        if server.query(session, "SELECT answer FROM public.holdfast_drill") != (42,):
+    with closing(instance.connect()) as session:
+        driver.query(session, "CREATE TABLE public.holdfast_drill AS SELECT 42 AS answer")
+        if driver.query(session, "SELECT answer FROM public.holdfast_drill") != (42,):
             raise Failed("the written row could not be read back")
-        server.query(session, "DROP TABLE public.holdfast_drill")
-    finally:
-        session.close()
+        driver.query(session, "DROP TABLE public.holdfast_drill")
 
 
 def remove(params: Mapping[str, Any]) -> bool:

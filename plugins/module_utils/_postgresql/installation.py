@@ -6,8 +6,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,6 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, recovery
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.load import OPTIONS
 
 HOME = Path("/var/lib/postgresql")
 SOCKETS = "/var/run/postgresql"
@@ -75,23 +73,20 @@ def clusters(name: str) -> dict[str, str]:
     return {one.parent.name: system_identifier(one) for one in directories if one.parent.name.isdigit()}
 
 
-@contextmanager
-def session(port: int, database: str = "postgres") -> Iterator[Any]:
+def session(port: int, database: str = "postgres") -> closing[Any]:
     """Open a superuser session by peer authentication. Its commits do not wait for a standby."""
-    options = f"{OPTIONS} -c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0"
+    options = f"{driver.OPTIONS} -c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0"
     with as_owner(HOME):
-        connection = driver.connect(
+        connection = driver.open_session(
             host=SOCKETS, port=port, dbname=database, user="postgres", connect_timeout=30, options=options
         )
-    with closing(connection):
-        connection.autocommit = True
-        yield connection
+    return closing(connection)
 
 
 def column(port: int, sql: str, database: str = "postgres") -> list[str]:
     """Return the sorted values of a query with one column."""
     with session(port, database) as connection:
-        return sorted(recovery.query(connection, f"SELECT ARRAY({sql})::text[]")[0])
+        return sorted(driver.query(connection, f"SELECT ARRAY({sql})::text[]")[0])
 
 
 def databases(port: int) -> list[str]:

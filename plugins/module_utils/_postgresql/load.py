@@ -1,20 +1,19 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read a PostgreSQL server's state into `Server`, and execute statements. This is the only layer that does I/O.
-
-The Ansible module passes in a `connect` function, so this file does not import psycopg2.
-"""
+"""Read a PostgreSQL server's state into `Server`, and execute statements. This is the only layer that does I/O."""
 
 from __future__ import annotations
 
 import socket
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from itertools import groupby
 from typing import Any, Optional
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.driver import query, rows
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
     FLAGS,
     Acl,
@@ -36,12 +35,6 @@ Connect = Callable[[Optional[str]], Any]
 #: Yields the address of each reachable member with a session on it.
 Members = Callable[[], Iterable[tuple[str, Any]]]
 
-#: Session settings. They keep statements with password verifiers out of the logs, and limit lock waits, because a
-#: blocked ALTER would block every other client.
-OPTIONS = (
-    "-c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic "
-    "-c pg_stat_statements.track_utility=off -c lock_timeout=15s -c search_path=public -c client_encoding=UTF8"
-)
 #: Key of the advisory lock that serializes runs ("holdfast" in ASCII, truncated to 63 bits).
 _LOCK = int.from_bytes(b"holdfast", "big") & (2**63 - 1)
 
@@ -161,49 +154,29 @@ def _acl(pairs: Iterable[Sequence[str]]) -> Acl:
     return {grantee: frozenset(privileges) for grantee, privileges in grouped.items()}
 
 
-def _execute(connection: Any, sql: str, values: Any = None) -> None:
-    with connection.cursor() as cursor:
-        cursor.execute(sql, values)
-
-
-def _rows(connection: Any, sql: str, values: Any = None) -> list[Any]:
-    with connection.cursor() as cursor:
-        cursor.execute(sql, values)
-        return list(cursor.fetchall())
-
-
-@contextmanager
-def _session(connect: Connect, database: str | None) -> Iterator[Any]:
-    connection = connect(database)
-    try:
-        yield connection
-    finally:
-        connection.close()
-
-
-def read(connect: Connect, desired: Desired, members: Members = tuple) -> Server:
+def read(connect: Connect, desired: Desired, members: Members) -> Server:
     """Read the state that the plan needs, with one session for the cluster and one per affected database.
 
     The members are queried only if a database with a locale, or an extension, must be created.
     """
-    with _session(connect, None) as connection:
-        version, user = connection.server_version, _rows(connection, "SELECT current_user")[0][0]
-        if not _rows(connection, "SELECT rolsuper FROM pg_roles WHERE rolname = current_user")[0][0]:
+    with closing(connect(None)) as connection:
+        version, user = connection.server_version, rows(connection, "SELECT current_user")[0][0]
+        if not rows(connection, "SELECT rolsuper FROM pg_roles WHERE rolname = current_user")[0][0]:
             # Only a superuser can read passwords; validate() reports the problem.
             return Server(version, user, {user: ActualRole(Attributes())}, {}, {}, {})
-        roles = {row[0]: _role(row) for row in _rows(connection, _ROLES, [sorted(desired.roles)])}
-        databases = {row[0]: _database(row) for row in _rows(connection, _databases_sql(version))}
-        available = {name: frozenset(versions) for name, versions in _rows(connection, _AVAILABLE)}
+        roles = {row[0]: _role(row) for row in rows(connection, _ROLES, [sorted(desired.roles)])}
+        databases = {row[0]: _database(row) for row in rows(connection, _databases_sql(version))}
+        available = {name: frozenset(versions) for name, versions in rows(connection, _AVAILABLE)}
         dependencies: dict[str, dict[tuple[str, str], int]] = {}
         values = {"roles": sorted(desired.absent_roles), "databases": sorted(desired.absent_databases)}
-        for role, database, kind, count in _rows(connection, _DEPENDENCIES, values) if desired.absent_roles else ():
+        for role, database, kind, count in rows(connection, _DEPENDENCIES, values) if desired.absent_roles else ():
             dependencies.setdefault(role, {})[database, kind] = count
         icu = _icu(connection, version, _differing_icu_locales(desired, databases))
     contents = {}
     dependent_databases = {database for counts in dependencies.values() for database, _kind in counts}
     usable = {name for name, database in databases.items() if not database.half_dropped and not database.closed}
     for name in sorted(usable & {*desired.databases, *desired.absent_databases, *dependent_databases}):
-        with _session(connect, name) as connection:
+        with closing(connect(name)) as connection:
             schemas = sorted(desired.databases[name].schemas) if name in desired.databases else []
             contents[name] = _contents(connection, schemas)
     locales, extensions = _new_requirements(desired, databases, contents)
@@ -230,7 +203,7 @@ def _new_requirements(
 
 
 def _read_capabilities(connection: Any, locales: Iterable[str]) -> Capabilities:
-    available = {name: frozenset(versions) for name, versions in _rows(connection, _AVAILABLE)}
+    available = {name: frozenset(versions) for name, versions in rows(connection, _AVAILABLE)}
     return Capabilities(available, frozenset(locale for locale in locales if not _has_locale(connection, locale)))
 
 
@@ -238,9 +211,9 @@ def _has_locale(connection: Any, locale: str) -> bool:
     """Return whether the running server recognizes a locale; it misses those generated after it started."""
     try:
         # Setting any locale parameter calls libc, and this one also works on a standby.
-        _rows(connection, "SELECT set_config('lc_monetary', %s, true)", [locale])
-    except Exception as error:
-        if getattr(error, "pgcode", "") != _INVALID_VALUE:
+        rows(connection, "SELECT set_config('lc_monetary', %s, true)", [locale])
+    except driver.Error as error:
+        if error.pgcode != _INVALID_VALUE:
             raise
         return False
     finally:
@@ -266,9 +239,9 @@ def _icu(connection: Any, version: int, locales: Iterable[str]) -> dict[str, str
     column = "colllocale" if version >= 170000 else "colliculocale"
     names = {}
     for locale in sorted(locales) if version >= 160000 else ():
-        _execute(connection, "CREATE COLLATION pg_temp.holdfast (provider = icu, locale = %s)", [locale])
+        query(connection, "CREATE COLLATION pg_temp.holdfast (provider = icu, locale = %s)", [locale])
         sql = f"SELECT {column} FROM pg_collation WHERE collnamespace = pg_my_temp_schema()"  # noqa: S608 - a constant
-        names[locale] = _rows(connection, sql)[0][0]
+        names[locale] = rows(connection, sql)[0][0]
         connection.rollback()
     return names
 
@@ -312,51 +285,44 @@ def _database(row: Sequence[Any]) -> ActualDatabase:
 
 
 def _contents(connection: Any, schemas: list[str]) -> Contents:
-    rows = _rows(connection, _OBJECTS, {"schemas": schemas}) if schemas else []
+    objects = rows(connection, _OBJECTS, {"schemas": schemas}) if schemas else []
     return Contents(
-        schemas={name: (owner, _acl(pairs)) for name, owner, pairs in _rows(connection, _SCHEMAS)},
-        extensions={name: (schema, version) for name, schema, version in _rows(connection, _EXTENSIONS)},
+        schemas={name: (owner, _acl(pairs)) for name, owner, pairs in rows(connection, _SCHEMAS)},
+        extensions={name: (schema, version) for name, schema, version in rows(connection, _EXTENSIONS)},
         things=tuple(
             SchemaObject(kind, schema, name, identity, owner, _acl(pairs))
-            for kind, schema, name, identity, owner, pairs in rows
+            for kind, schema, name, identity, owner, pairs in objects
         ),
-        defaults={tuple(row[:3]): _acl(row[3]) for row in _rows(connection, _DEFAULTS)},
-        user_objects=_rows(connection, _USER_OBJECTS)[0][0],
-        delegated=_delegated(_rows(connection, _DELEGATED, ())),
+        defaults={tuple(row[:3]): _acl(row[3]) for row in rows(connection, _DEFAULTS)},
+        user_objects=rows(connection, _USER_OBJECTS)[0][0],
+        delegated=_delegated(rows(connection, _DELEGATED, ())),
     )
 
 
-def _delegated(rows: Iterable[Sequence[Any]]) -> tuple[Delegated, ...]:
+def _delegated(grants_by_target: Iterable[Sequence[Any]]) -> tuple[Delegated, ...]:
     return tuple(
         Delegated(target, privilege, {name: grants for _target, _privilege, name, grants in group})
-        for (target, privilege), group in groupby(rows, key=lambda row: (row[0], row[1]))
+        for (target, privilege), group in groupby(grants_by_target, key=lambda row: (row[0], row[1]))
     )
 
 
-def rows(connect: Connect, database: str, sql: str, values: Any) -> list[Any]:
-    """Run one query in one database."""
-    with _session(connect, database) as connection:
-        return _rows(connection, sql, values)
-
-
-def execute(connect: Connect, statements: Sequence[Statement], error: type[Exception]) -> None:
+def execute(connect: Connect, statements: Sequence[Statement]) -> None:
     """Execute the statements, with one transaction per database.
 
-    error: the driver's base exception. Raises ServerError with the redacted statement and the server's error.
+    Raises ServerError with the redacted statement and the server's error.
     """
     for (database, autocommit), group in groupby(statements, key=lambda item: (item.database, item.autocommit)):
-        with _session(connect, database) as connection:
+        with closing(connect(database)) as connection:
             connection.autocommit = autocommit
             shown = ""
             try:
                 for statement in group:
                     shown = statement.shown
-                    with connection.cursor() as cursor:
-                        cursor.execute(statement.sql)
+                    query(connection, statement.sql)
                 if not autocommit:
                     shown = "COMMIT"
                     connection.commit()
-            except error as reason:
+            except driver.Error as reason:
                 detail = f"{f'database {database}' if database else 'the cluster'}: {shown}: {_error_text(reason)}"
                 raise ServerError(f"stopped at a failed statement; fix the cause and rerun. {detail}") from None
 
@@ -369,13 +335,13 @@ def _error_text(reason: Exception) -> str:
 
 
 @contextmanager
-def advisory_lock(connect: Connect, error: type[Exception]) -> Iterator[None]:
+def advisory_lock(connect: Connect) -> Iterator[None]:
     """Hold the advisory lock that serializes runs. Raises ServerError if another run holds it for more than 15 s."""
-    with _session(connect, None) as connection:
+    with closing(connect(None)) as connection:
         connection.autocommit = True
         try:
-            _rows(connection, "SELECT pg_advisory_lock(%s)", [_LOCK])
-        except error as reason:
+            rows(connection, "SELECT pg_advisory_lock(%s)", [_LOCK])
+        except driver.Error as reason:
             raise ServerError(f"another run is in progress on this cluster: {_error_text(reason)}") from None
         yield
 

@@ -33,7 +33,7 @@ class Connector:
             "connect_timeout": params["timeout"],
             "target_session_attrs": "read-write",
             "application_name": "holdfast",
-            "options": server.OPTIONS,
+            "options": driver.OPTIONS,
             "passfile": "/dev/null",
         }
         if params["ca_path"] is not None:
@@ -83,7 +83,7 @@ class Connector:
         change = f"ALTER ROLE {ident(self.user)} PASSWORD "
         statements = [Statement(change + literal(str(scram.make(self.password))), change + "'(verifier, not shown)'")]
         if not check:
-            server.execute(self.connect, statements, driver.Error)
+            server.execute(self.connect, statements)
             self.passwords = [self.password]
         return statements
 
@@ -92,11 +92,12 @@ def plan_pool_function(connect: server.Connect, user: str | None) -> list[Statem
     """Return the statements for the pooler's function; none if no pooler is declared or it is up to date."""
     if user is None:
         return []
-    return pool.plan(server.rows(connect, pool.DATABASE, pool.STATE_QUERY, {"user": user}), user)
+    with contextlib.closing(connect(pool.DATABASE)) as session:
+        return pool.plan(driver.rows(session, pool.STATE_QUERY, {"user": user}), user)
 
 
 def reconcile(
-    connect: server.Connect, desired: Desired, pool_user: str | None, check: bool, members: server.Members = tuple
+    connect: server.Connect, desired: Desired, pool_user: str | None, check: bool, members: server.Members
 ) -> list[Statement]:
     """Reconcile the server with the desired state and return the statements.
 
@@ -109,14 +110,14 @@ def reconcile(
             return plan(actual, desired) + pool.plan([], pool_user)
         return plan(actual, desired) + plan_pool_function(connect, pool_user)
     executed: list[Statement] = []
-    with server.advisory_lock(connect, driver.Error):
+    with server.advisory_lock(connect):
         for _attempt in range(4):
             actual = server.read(connect, desired, members)
             validate(actual, desired)
             statements = plan(actual, desired) or plan_pool_function(connect, pool_user)
             if not statements:
                 return executed
-            server.execute(connect, statements, driver.Error)
+            server.execute(connect, statements)
             executed += statements
     raise server.ServerError(
         f"the server did not converge; this statement has no lasting effect: {statements[0].shown}"

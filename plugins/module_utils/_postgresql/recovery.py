@@ -4,7 +4,7 @@
 """An isolated PostgreSQL server that performs recovery for a restore or a drill.
 
 It runs as a transient systemd unit after `pgbackrest restore`, listens only on a private socket, and connects to no
-other member. The Ansible module passes in a `connect` function, so this file does not import psycopg2.
+other member.
 """
 
 from __future__ import annotations
@@ -13,7 +13,8 @@ import os
 import re
 import shlex
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -21,7 +22,10 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory, remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.driver import query
 
 #: Options of the modules that recover a server; documented in the fragment `postgresql_recovery`.
 OPTIONS: dict[str, dict[str, Any]] = {
@@ -61,7 +65,10 @@ _NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 @dataclass(frozen=True)
 class Instance:
-    """A recovery server instance: its binary and data directories, systemd unit and pgBackRest stanza."""
+    """A recovery server instance: its binary and data directories, systemd unit and pgBackRest stanza.
+
+    options: the settings of its sessions.
+    """
 
     bin: str
     data: str
@@ -71,11 +78,17 @@ class Instance:
     archive: bool = True
     memory: str = "128MB"
     config: str = ""
+    options: str | None = driver.OPTIONS
 
     @property
     def sockets(self) -> str:
         """The socket directory, accessible only to root and postgres."""
         return f"/run/{self.unit}"
+
+    def connect(self, database: str = "postgres", **login: str) -> Any:
+        """Open a session as the superuser, or with the user and password in `login`."""
+        arguments = {"user": "postgres", "passfile": "/dev/null", "options": self.options, **login}
+        return driver.open_session(host=self.sockets, port=self.port, dbname=database, connect_timeout=10, **arguments)
 
     def pgbackrest(self, *arguments: str) -> list[str]:
         """Return a pgBackRest command line that runs as postgres."""
@@ -283,11 +296,26 @@ def recent_log(unit: str) -> str:
     return last_log_lines(unit, 60, invocation_id)
 
 
-def query(session: Any, sql: str, arguments: Sequence[Any] | None = None) -> Any:
-    """Run a query and return its first row."""
-    with session.cursor() as cursor:
-        cursor.execute(sql, arguments)
-        return cursor.fetchone() if cursor.description else None
+@contextmanager
+def temporary_server(place: Instance, today: Mapping[str, Any], what: str) -> Iterator[Any]:
+    """Run the server for one session. Raises Failed, naming the data as `what`, if it does not start."""
+    sessions: list[Any] = []
+
+    def connection_error() -> str:
+        try:
+            sessions.append(place.connect())
+        except driver.Error as error:
+            return str(error).strip()
+        return ""
+
+    start(place, today)
+    try:
+        if reason := until(connection_error, 300):
+            raise Failed(f"PostgreSQL failed to start on {what}: {reason}\n{recent_log(place.unit)}")
+        with closing(sessions[0]) as session:
+            yield session
+    finally:
+        stop(place)
 
 
 _PROGRESS_QUERY = """
@@ -310,15 +338,7 @@ def insufficient_settings(control: Mapping[str, str], running: Mapping[str, str]
     return [name for name, key in MINIMUMS.items() if int(control.get(key, 0)) > int(running.get(name, 0))]
 
 
-def wait(
-    place: Instance,
-    target: choice.Target,
-    connect: Callable[[], Any],
-    error: type[Exception],
-    *,
-    timeout: float,
-    today: Mapping[str, Any],
-) -> RecoveryPosition:
+def wait(place: Instance, target: choice.Target, *, timeout: float, today: Mapping[str, Any]) -> RecoveryPosition:
     """Wait until recovery reaches its target or, for the latest state, the end of the WAL.
 
     If the WAL raises a standby minimum, the server is restarted with the new value. today: the current parameters to
@@ -341,14 +361,11 @@ def wait(
 
     while time.monotonic() < deadline:
         try:
-            session = connect()
-            try:
+            with closing(place.connect()) as session:
                 recovering, pause, last_commit, lsn, event, checkpoint, running = query(
                     session, _PROGRESS_QUERY, [list(MINIMUMS)]
                 )
-            finally:
-                session.close()
-        except error:
+        except driver.Error:
             if not is_active(place.unit):
                 if _INSUFFICIENT in recent_log(place.unit) and restart_with_new_limits():
                     continue
@@ -405,17 +422,14 @@ def check_wal_complete(
     return ""
 
 
-def promote(connect: Callable[[], Any]) -> None:
+def promote(place: Instance) -> None:
     """End recovery and promote the server, which starts a new timeline and accepts writes."""
-    session = connect()
-    try:
+    with closing(place.connect()) as session:
         if query(session, "SELECT pg_is_in_recovery()")[0] and not query(session, "SELECT pg_promote(true, 300)")[0]:
             raise Failed("the server was not promoted within 300 s")
         for name in RECOVERY_SETTINGS:
             query(session, f"ALTER SYSTEM RESET {name}")
         query(session, "CHECKPOINT")
-    finally:
-        session.close()
 
 
 def directory_bytes(path: str) -> int:

@@ -8,7 +8,8 @@ from __future__ import annotations
 import os
 import shutil
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
+from contextlib import closing
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
@@ -24,7 +25,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql impo
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.load import OPTIONS
 
 RECORD = Path("/var/lib/holdfast/postgresql-restore/operation.json")
 
@@ -50,24 +50,6 @@ def recovery_instance(params: Mapping[str, Any]) -> server.Instance:
     """Return this member's recovery server instance."""
     memory = str(params["parameters"].get("shared_buffers", "128MB"))
     return server.Instance(params["bin_dir"], params["data_dir"], UNIT, params["stanza"], params["port"], memory=memory)
-
-
-def connector(instance: server.Instance) -> Callable[[], Any]:
-    """Return a function that opens a session on the recovery server."""
-
-    def connect() -> Any:
-        session = driver.connect(
-            host=instance.sockets,
-            port=instance.port,
-            dbname="postgres",
-            user="postgres",
-            connect_timeout=10,
-            options=OPTIONS,
-        )
-        session.autocommit = True
-        return session
-
-    return connect
 
 
 def preserved_data_dir(params: Mapping[str, Any]) -> Path:
@@ -117,23 +99,22 @@ def archive_now(params: Mapping[str, Any], leader: Mapping[str, Any]) -> str:
     Return an empty string on success, or else the error.
     """
     try:
-        session = driver.connect(
+        session = driver.open_session(
             host=leader["host"], port=leader["port"], dbname="postgres", user="postgres", connect_timeout=5,
             password=params["superuser_password"], sslmode="verify-full", sslrootcert=params["guard"]["access"]["ca"],
-            options=OPTIONS + " -c statement_timeout=15s -c synchronous_commit=local",
+            options=driver.OPTIONS + " -c statement_timeout=15s -c synchronous_commit=local",
         )  # fmt: skip
-        session.autocommit = True
-        server.query(session, "SELECT pg_current_xact_id()")
-        (segment,) = server.query(session, "SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
-        server.query(session, "SELECT pg_switch_wal()")
+        driver.query(session, "SELECT pg_current_xact_id()")
+        (segment,) = driver.query(session, "SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
+        driver.query(session, "SELECT pg_switch_wal()")
         deadline = time.monotonic() + ARCHIVE_SECONDS
         while time.monotonic() < deadline:
-            (archived,) = server.query(session, "SELECT coalesce(last_archived_wal, '') FROM pg_stat_archiver")
+            (archived,) = driver.query(session, "SELECT coalesce(last_archived_wal, '') FROM pg_stat_archiver")
             if archived[:24] >= segment:
                 return ""
             time.sleep(0.5)
     except driver.Error as error:
-        return f"the leader {leader['name']} is not responding: {' '.join(str(error).split())}"
+        return f"the leader {leader['name']} is not responding: {driver.error_text(error)}"
     return f"the leader {leader['name']} did not archive {segment} within {ARCHIVE_SECONDS} s"
 
 
@@ -218,14 +199,7 @@ def recover(params: Mapping[str, Any]) -> rules.Operation:
 def wait_for_target(params: Mapping[str, Any], operation: rules.Operation) -> server.RecoveryPosition:
     """Wait for recovery to reach the target, and verify the position."""
     instance = recovery_instance(params)
-    reached = server.wait(
-        instance,
-        operation.target,
-        connector(instance),
-        driver.Error,
-        timeout=params["timeout"],
-        today=params["parameters"],
-    )
+    reached = server.wait(instance, operation.target, timeout=params["timeout"], today=params["parameters"])
     if operation.target.kind == "newest" and reached.state != "promoted":
         repositories = [
             choice.Repository(int(key), "", {operation.backup.system: wal}) for key, wal in operation.newest_wal.items()
@@ -249,13 +223,13 @@ def set_passwords(session: Any, passwords: Mapping[str, str], replication: str) 
     At the time of the backup, only one of the two replication users may have existed or been able to log in.
     """
     for role, password in passwords.items():
-        row = server.query(session, "SELECT rolpassword, rolcanlogin FROM pg_authid WHERE rolname = %s", [role])
+        row = driver.query(session, "SELECT rolpassword, rolcanlogin FROM pg_authid WHERE rolname = %s", [role])
         if row is None and role != replication:
             raise Failed(f"the backup has no role {role}; is it a backup of this cluster?")
         if row is None:
-            server.query(session, f"CREATE ROLE {role} REPLICATION")
+            driver.query(session, f"CREATE ROLE {role} REPLICATION")
         if row is None or not row[1] or not scram.matches(row[0], password):
-            server.query(session, f"ALTER ROLE {role} LOGIN PASSWORD %s", [str(scram.make(password))])
+            driver.query(session, f"ALTER ROLE {role} LOGIN PASSWORD %s", [str(scram.make(password))])
 
 
 def save(operation: rules.Operation) -> rules.Operation:
@@ -285,11 +259,9 @@ def promote(params: Mapping[str, Any]) -> tuple[rules.Operation, str]:
         if reached.state != "promoted":
             operation = replace(operation, reached=asdict(reached))
         operation = save(operation.after(rules.COMMITTED))
-        connect = connector(instance)
-        server.promote(connect)
-        session = connect()
-        set_passwords(session, params["passwords"], params["replication_user"])
-        session.close()
+        server.promote(instance)
+        with closing(instance.connect()) as session:
+            set_passwords(session, params["passwords"], params["replication_user"])
         operation = save(operation.after(rules.PROMOTED, promote=time.monotonic() - started))
     if operation.phase == rules.PROMOTED:
         server.stop(instance)

@@ -15,6 +15,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host import min
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
+    driver,
     guard,
     installation,
     pg_upgrade,
@@ -47,7 +48,7 @@ def check(params: Mapping[str, Any], operation: Operation, *, check_mode: bool) 
     if not check_mode:
         preflight.require(title, lambda: _rehearse(params, old, new, is_primary=is_primary))
         with installation.session(port) as session:  # shortens the shutdown
-            recovery.query(session, "CHECKPOINT")
+            driver.query(session, "CHECKPOINT")
     if is_primary:
         state = guard.create_adapter(params["guard"]).load()
         preflight.require(title, lambda: cluster_problems(state, operation.primary, params["guard"]["members"]))

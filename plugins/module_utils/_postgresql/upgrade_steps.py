@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Callable, Mapping
-from contextlib import closing, suppress
+from contextlib import suppress
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
@@ -195,23 +195,8 @@ def _set_passwords(params: Params) -> None:
     Patroni reads its timeline as the replication user, and does not become the leader if that login fails.
     """
     instance = restore_steps.recovery_instance(params)
-    connect = restore_steps.connector(instance)
-
-    def connection_error() -> str:
-        try:
-            connect().close()
-        except driver.Error as error:
-            return str(error).strip()
-        return ""
-
-    recovery.start(instance, params["parameters"])
-    try:
-        if reason := until(connection_error, START_SECONDS):
-            raise Failed(f"PostgreSQL failed to start on the old data: {reason}\n{recovery.recent_log(instance.unit)}")
-        with closing(connect()) as session:
-            restore_steps.set_passwords(session, params["passwords"], params["replication_user"])
-    finally:
-        recovery.stop(instance)
+    with recovery.temporary_server(instance, params["parameters"], "the old data") as session:
+        restore_steps.set_passwords(session, params["passwords"], params["replication_user"])
 
 
 def _wait(problem: Callable[[], str]) -> None:

@@ -5,14 +5,15 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
 from collections.abc import Mapping
+from contextlib import closing
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import health as rules
 
+SETTINGS = "SELECT name, current_setting(name), unit FROM pg_settings WHERE name = ANY(%s)"
 #: The shared libraries that a database's functions use, excluding the server's built-in functions.
 LIBRARIES = """
 SELECT DISTINCT p.probin FROM pg_proc p JOIN pg_language l ON l.oid = p.prolang WHERE l.lanname = 'c' AND p.probin <> ''
@@ -24,7 +25,7 @@ def connect(
 ) -> Any:
     """Open a connection over one path, as the path's own user if it has one."""
     login = path if "user" in path else given
-    return driver.connect(
+    return driver.open_session(
         host=path["host"],
         port=path["port"],
         dbname=database or given["database"],
@@ -40,19 +41,11 @@ def connect(
 def probe(params: Mapping[str, Any], path: Mapping[str, Any]) -> rules.ProbeResult | str:
     """Probe one path and return the result, or the error message if the connection fails."""
     try:
-        connection = connect(params, path)
-        connection.autocommit = True
-        with connection.cursor() as cursor:
-            cursor.execute("SELECT pg_is_in_recovery()")
-            replica = bool(cursor.fetchone()[0])
-            cursor.execute(
-                "SELECT name, current_setting(name), unit FROM pg_settings WHERE name = ANY(%s)",
-                [list(params["settings"])],
-            )
-            settings = cursor.fetchall()
-        connection.close()
+        with closing(connect(params, path)) as session:
+            (replica,) = driver.query(session, "SELECT pg_is_in_recovery()")
+            settings = driver.rows(session, SETTINGS, [list(params["settings"])])
     except driver.Error as error:
-        return error_text(error)
+        return driver.error_text(error)
     return rules.ProbeResult(
         replica, {name: value for name, value, _ in settings}, {name: unit for name, _, unit in settings if unit}
     )
@@ -71,40 +64,28 @@ def check_databases(params: Mapping[str, Any]) -> list[str]:
     """Check that each database on the local server accepts connections and can load its libraries."""
     location, problems = "this host's server", []
     try:
-        with (
-            contextlib.closing(connect(params, params["server"], database="postgres")) as session,
-            session.cursor() as cursor,
-        ):
-            cursor.execute("SELECT datname FROM pg_database WHERE datallowconn ORDER BY 1")
-            names = [name for (name,) in cursor]
+        with closing(connect(params, params["server"], database="postgres")) as session:
+            databases = driver.rows(session, "SELECT datname FROM pg_database WHERE datallowconn ORDER BY 1")
     except driver.Error as error:
-        return [f"{location}: {error_text(error)}"]
-    for name in names:
+        return [f"{location}: {driver.error_text(error)}"]
+    for (name,) in databases:
         try:
-            with contextlib.closing(connect(params, params["server"], database=name)) as session:
+            with closing(connect(params, params["server"], database=name)) as session:
                 problems += [f"database {name} on {location}: {problem}" for problem in check_libraries(session)]
         except driver.Error as error:
-            problems.append(f"database {name} can't be opened on {location}: {error_text(error)}")
+            problems.append(f"database {name} can't be opened on {location}: {driver.error_text(error)}")
     return problems
 
 
 def check_libraries(session: Any) -> list[str]:
     """Load the libraries that a database's functions use, and return the errors."""
     problems = []
-    session.autocommit = True
-    with session.cursor() as cursor:
-        cursor.execute(LIBRARIES)
-        for (library,) in cursor.fetchall():
-            try:
-                cursor.execute("LOAD %s", [library])
-            except driver.Error as error:
-                problems.append(error_text(error))
+    for (library,) in driver.rows(session, LIBRARIES):
+        try:
+            driver.query(session, "LOAD %s", [library])
+        except driver.Error as error:
+            problems.append(driver.error_text(error))
     return problems
-
-
-def error_text(error: Exception) -> str:
-    """Return a server or driver error as a single line."""
-    return " ".join(str(error).split())
 
 
 def wait_for_healthy(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import UnreachableError
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
 
@@ -23,6 +24,7 @@ class Module:
     ("error", "message"),
     [
         (Failed("no space"), "postgresql: no space"),
+        (UnreachableError("no route"), "postgresql: Patroni: no route"),
         (driver.Error("server closed\n"), "postgresql: the database session failed: server closed"),
     ],
 )
