@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard, logins, status
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard, login, patroni_rest, status
 
 if TYPE_CHECKING:
     from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
@@ -23,6 +23,6 @@ def _repositories(service: str) -> list[Repository]:
 HOOKS = Hooks(
     guards={"postgresql": guard.create_adapter},
     statuses={"postgresql": status.report},
-    logins={"postgresql": logins.log_in, "patroni": logins.log_in_to_patroni},
+    logins={"postgresql": login.log_in, "patroni": patroni_rest.log_in},
     listings={"postgresql": _repositories},
 )

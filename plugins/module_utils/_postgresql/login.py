@@ -16,49 +16,35 @@ import secrets
 import socket
 import ssl
 import struct
-from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.scram import prepare
 
 #: The message that requests TLS (Frontend/Backend Protocol, SSLRequest). A server that supports TLS responds with "S".
 SSL_REQUEST = struct.pack("!ii", 8, 80877103)
 _PROTOCOL = 196608  # 3.0
+#: Timeout in seconds for each socket operation.
+_TIMEOUT = 10
 #: The pg_hba.conf keyword for a replication connection, which has no database.
 REPLICATION = "replication"
 _OK, _CLEARTEXT, _SASL, _SASL_CONTINUE, _SASL_FINAL = 0, 3, 10, 11, 12
 
 
-@dataclass(frozen=True)
-class Server:
-    """The server to log in to.
-
-    name: the host name that its certificate must contain. ca: file with the CA certificates. timeout: in seconds.
-    """
-
-    host: str
-    port: int
-    name: str
-    database: str
-    ca: str
-    timeout: float = 10
-
-
-def log_in(server: Server, user: str, password: str) -> None:
+def log_in(login: Login, host: str, user: str, password: str) -> None:
     """Log in over TLS with SCRAM-SHA-256, wait until the server is ready for queries, and disconnect.
 
     Raises Refused if the server rejects the user or password, and Failed for any other error.
     """
-    where = f"{server.host}:{server.port}"
+    where = f"{host}:{login.port}"
     try:
-        with socket.create_connection((server.host, server.port), server.timeout) as plain:
+        with socket.create_connection((host, login.port), _TIMEOUT) as plain:
             plain.sendall(SSL_REQUEST)
             if plain.recv(1) != b"S":
                 raise Failed(f"{where}: the server does not offer TLS")
-            context = ssl.create_default_context(cafile=server.ca)
-            with context.wrap_socket(plain, server_hostname=server.name) as stream:
-                _Session(stream, where).log_in(user, password, server.database)
+            context = ssl.create_default_context(cafile=login.ca)
+            with context.wrap_socket(plain, server_hostname=login.name) as stream:
+                _Session(stream, where).log_in(user, password, login.database)
     except (OSError, struct.error, IndexError, ValueError) as error:
         raise Failed(f"{where}: {error}") from error
 

@@ -1,9 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A Patroni REST API client that turns HTTP statuses into readable errors."""
+"""A Patroni REST API client that turns HTTP statuses into readable errors, and the login check."""
 
 from __future__ import annotations
+
+from http import HTTPStatus
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
@@ -12,6 +14,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest im
     UnavailableError,
     UnreachableError,
 )
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 __all__ = ["Client", "FailedError", "ResponseLostError", "UnavailableError", "UnreachableError"]
 
@@ -31,3 +35,24 @@ class Client(rest.Client):
         # For actions (POST), Patroni returns its own error message.
         reason = (method == "POST" and text) or messages.get(status) or text or "no reason given"
         return f"HTTP {status}: {reason[:500]}"
+
+
+def log_in(login: Login, host: str, user: str, password: str) -> None:
+    """Send an empty PATCH: Patroni checks the password first, then rejects the empty change."""
+    client = Client(
+        [host],
+        ca_path=login.ca,
+        client_cert=login.certificate,
+        client_key=login.key,
+        username=user,
+        password=password,
+    )
+    try:
+        client.request(client.urls[0], "/config", method="PATCH", body={})
+    except FailedError as error:
+        if error.status == HTTPStatus.UNAUTHORIZED:
+            raise Refused(str(error)) from error
+        if error.status != HTTPStatus.BAD_REQUEST:
+            raise Failed(str(error)) from error
+    except (UnreachableError, FileNotFoundError) as error:
+        raise Failed(str(error)) from error
