@@ -264,16 +264,16 @@ LIST_SETTINGS = ("local_preload_libraries", "search_path", "session_preload_libr
 
 
 class _Reader:
-    """Reads one mapping of the parameters and records each problem with its key path."""
+    """Reads one mapping of the parameters and records each problem with its key path. `known`: None for any keys."""
 
-    def __init__(self, value: Any, where: str, known: Sequence[str], problems: list[str]) -> None:
+    def __init__(self, value: Any, where: str, known: Sequence[str] | None, problems: list[str]) -> None:
         self.where, self.problems = where, problems
         if value is not None and not isinstance(value, Mapping):
             # Omit the value: it may be a misplaced password.
             self.problem("", f"must be a mapping, not {type(value).__name__}")
         self.values: Mapping[str, Any] = value if isinstance(value, Mapping) else {}
         for key in self.values:
-            if key not in known:
+            if known is not None and key not in known:
                 suggestions = difflib.get_close_matches(str(key), known, n=1)
                 hint = f"did you mean {suggestions[0]}?" if suggestions else f"valid keys are {', '.join(known)}"
                 self.problem(key, f"unknown key; {hint}")
@@ -323,6 +323,13 @@ class _Reader:
         for item in value:
             check_name(item, f"{self.where}.{key}", self.problems)
         return frozenset(value)
+
+    def mapping(self, key: str, *, or_names: bool = False) -> Mapping[str, Any]:
+        """Return a mapping that accepts arbitrary keys. or_names: a list of the keys is accepted too."""
+        value = self.values.get(key)
+        if or_names and isinstance(value, list):
+            return dict.fromkeys(self.names(key))
+        return _Reader(value, f"{self.where}.{key}", None, self.problems).values
 
     def absent(self) -> bool:
         state = self.values.get("state", "present")
@@ -399,10 +406,7 @@ def _database(name: str, reader: _Reader) -> Database:
 
 def _schemas(reader: _Reader, owner: str) -> dict[str, str]:
     schemas = {}
-    value = reader.values.get("schemas")
-    if isinstance(value, list):
-        value = dict.fromkeys(reader.names("schemas"))
-    for name, entry in _Reader(value, f"{reader.where}.schemas", _all_keys(value), reader.problems).values.items():
+    for name, entry in reader.mapping("schemas", or_names=True).items():
         nested = _Reader(entry, f"{reader.where}.schemas.{name}", ("owner",), reader.problems)
         check_name(name, nested.where, reader.problems)
         if name.startswith("pg_") or name == "information_schema":
@@ -414,18 +418,10 @@ def _schemas(reader: _Reader, owner: str) -> dict[str, str]:
 
 def _extensions(reader: _Reader) -> dict[str, Extension]:
     extensions = {}
-    value = reader.values.get("extensions")
-    if isinstance(value, list):
-        value = dict.fromkeys(reader.names("extensions"))
-    for name, entry in _Reader(value, f"{reader.where}.extensions", _all_keys(value), reader.problems).values.items():
+    for name, entry in reader.mapping("extensions", or_names=True).items():
         nested = _Reader(entry, f"{reader.where}.extensions.{name}", ("schema", "version"), reader.problems)
         extensions[name] = Extension(schema=nested.text("schema"), version=nested.text("version"))
     return extensions
-
-
-def _all_keys(value: Any) -> list[str]:
-    """Return the keys of a mapping that accepts arbitrary keys."""
-    return list(value) if isinstance(value, Mapping) else []
 
 
 def _role(name: str, reader: _Reader) -> Role:
@@ -458,8 +454,7 @@ def _valid_until(reader: _Reader) -> float | None:
 
 def _settings(reader: _Reader) -> dict[str, str | tuple[str, ...]]:
     settings: dict[str, str | tuple[str, ...]] = {}
-    value = reader.values.get("settings")
-    for name, entry in _Reader(value, f"{reader.where}.settings", _all_keys(value), reader.problems).values.items():
+    for name, entry in reader.mapping("settings").items():
         key = name.lower()
         if not _SETTING.fullmatch(name):
             reader.problem(f"settings.{name}", "is not a valid setting name")

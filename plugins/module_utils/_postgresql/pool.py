@@ -12,7 +12,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Sequence
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, ident, literal
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, ident, literal, plain
 
 DATABASE = "postgres"
 SCHEMA = "pgbouncer"
@@ -33,10 +33,8 @@ SELECT obj_description(p.oid, 'pg_proc'), has_function_privilege(%(user)s, p.oid
 FROM pg_proc p WHERE p.oid = to_regprocedure('{SIGNATURE}')
 """  # noqa: S608 - no external input
 
-
-def _stamp() -> str:
-    """Return a checksum marker for the function body, to detect changes."""
-    return f"holdfast {hashlib.sha256(_BODY.encode()).hexdigest()}"
+#: A checksum marker for the function body, to detect changes.
+_STAMP = f"holdfast {hashlib.sha256(_BODY.encode()).hexdigest()}"
 
 
 def plan(rows: Sequence[Sequence[object]], user: str) -> list[Statement]:
@@ -44,16 +42,16 @@ def plan(rows: Sequence[Sequence[object]], user: str) -> list[Statement]:
 
     rows: the result of STATE_QUERY, empty if the function does not exist yet.
     """
-    if [tuple(row) for row in rows] == [(_stamp(), True, False)]:
+    if [tuple(row) for row in rows] == [(_STAMP, True, False)]:
         return []
     statements = [
         f"CREATE SCHEMA IF NOT EXISTS {SCHEMA}",
         f"DROP FUNCTION IF EXISTS {SIGNATURE}",
         f"CREATE FUNCTION {SIGNATURE} RETURNS TABLE (username text, verifier text) "
         f"LANGUAGE sql STABLE STRICT SECURITY DEFINER SET search_path = pg_catalog AS {literal(_BODY)}",
-        f"COMMENT ON FUNCTION {SIGNATURE} IS {literal(_stamp())}",
+        f"COMMENT ON FUNCTION {SIGNATURE} IS {literal(_STAMP)}",
         f"REVOKE ALL ON FUNCTION {SIGNATURE} FROM PUBLIC",
         f"GRANT USAGE ON SCHEMA {SCHEMA} TO {ident(user)}",
         f"GRANT EXECUTE ON FUNCTION {SIGNATURE} TO {ident(user)}",
     ]
-    return [Statement(sql=text, shown=text, database=DATABASE) for text in statements]
+    return [plain(text, DATABASE) for text in statements]

@@ -11,10 +11,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, pool, scram
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import load as server
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
-    Desired,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, ident, literal
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import Desired
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, set_password
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import plan, validate
 
 
@@ -80,8 +78,7 @@ class Connector:
         self.connect(None).close()
         if self.passwords == [self.password]:
             return []
-        change = f"ALTER ROLE {ident(self.user)} PASSWORD "
-        statements = [Statement(change + literal(str(scram.make(self.password))), change + "'(verifier, not shown)'")]
+        statements = [set_password(self.user, str(scram.make(self.password)))]
         if not check:
             server.execute(self.connect, statements)
             self.passwords = [self.password]

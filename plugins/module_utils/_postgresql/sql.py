@@ -48,3 +48,9 @@ def privilege_list(privileges: Iterable[str]) -> str:
 def plain(sql: str, database: str | None = None, *, autocommit: bool = False) -> Statement:
     """Return a statement without secrets."""
     return Statement(sql, sql, database, autocommit)
+
+
+def set_password(role: str, verifier: str) -> Statement:
+    """Return the statement that sets a role's password. Its display form omits the verifier."""
+    sql = f"ALTER ROLE {ident(role)} PASSWORD "
+    return Statement(sql + literal(verifier), sql + "'(verifier, not shown)'")

@@ -19,7 +19,7 @@ Source of the SQL: PostgreSQL manual, part "SQL Commands", and section "Privileg
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import datetime, timezone
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc, scram
@@ -39,7 +39,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
     ActualDatabase,
     ActualRole,
     Attributes,
-    Contents,
     Database,
     Desired,
     DesiredError,
@@ -56,12 +55,11 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql 
     literal,
     plain,
     privilege_list,
+    set_password,
 )
 
-#: GRANT keywords for all objects of a kind, for a single object, and for ALTER DEFAULT PRIVILEGES.
-_ALL = {"tables": "ALL TABLES", "sequences": "ALL SEQUENCES", "functions": "ALL ROUTINES"}
-_ONE = {"tables": "TABLE", "sequences": "SEQUENCE", "functions": "ROUTINE"}
-_DEFAULT_PRIVILEGES = {"tables": "TABLES", "sequences": "SEQUENCES", "functions": "ROUTINES"}
+#: The GRANT keyword for a single object. All objects of a kind, and ALTER DEFAULT PRIVILEGES, take its plural.
+_KEYWORDS = {"tables": "TABLE", "sequences": "SEQUENCE", "functions": "ROUTINE"}
 #: Maximum number of objects in one REVOKE.
 _BATCH = 200
 _NONE: frozenset[str] = frozenset()
@@ -233,30 +231,20 @@ def _removal_problems(server: Server, desired: Desired) -> Iterator[str]:
 # --- The plan ----------------------------------------------------------------------------------------------------
 
 
-def plan(server: Server, desired: Desired, verifier: Callable[[str], str] | None = None) -> list[Statement]:
+def plan(server: Server, desired: Desired, verifier: Callable[[str], object] = scram.make) -> list[Statement]:
     """Return the statements in execution order; none if the server is already in the desired state.
 
     verifier: computes the SCRAM verifier of a password (with a random salt by default; tests use a fixed one).
     """
-    make = verifier or (lambda password: str(scram.make(password)))
     regranter = Regranter(server)
-    return [
-        *_roles(server, desired, make),
-        *(_create_database(database) for name, database in desired.databases.items() if name not in server.databases),
-        *(
-            statement
-            for database in desired.databases.values()
-            for statement in _database_statements(
-                _DesiredGrants(server, desired, database, regranter),
-                server,
-                server.contents.get(database.name, TEMPLATE0),
-            )
-        ),
-        *_removals(server, desired, regranter),
-    ]
+    statements = list(_roles(server, desired, verifier))
+    statements += [_create_database(one) for one in desired.databases.values() if one.name not in server.databases]
+    for database in desired.databases.values():
+        statements += _DatabasePlan(server, desired, database, regranter).statements()
+    return [*statements, *_removals(server, desired, regranter)]
 
 
-def _roles(server: Server, desired: Desired, make: Callable[[str], str]) -> Iterator[Statement]:
+def _roles(server: Server, desired: Desired, verifier: Callable[[str], object]) -> Iterator[Statement]:
     for owner in sorted(desired.owners - desired.roles.keys() - server.roles.keys()):
         yield plain(f"CREATE ROLE {ident(owner)}")
     for name, role in desired.roles.items():
@@ -268,9 +256,7 @@ def _roles(server: Server, desired: Desired, make: Callable[[str], str]) -> Iter
             yield plain(f"ALTER ROLE {ident(name)} WITH {clauses}")
         actual = actual or ActualRole(Attributes())
         if role.password is not None and not scram.matches(actual.verifier, role.password):
-            secret = role.password if scram.parse(role.password) else make(role.password)
-            sql = f"ALTER ROLE {ident(name)} PASSWORD "
-            yield Statement(sql + literal(secret), sql + "'(verifier, not shown)'")
+            yield set_password(name, role.password if scram.parse(role.password) else str(verifier(role.password)))
         yield from _settings(role, actual)
     if server.version >= GRANTED_BY_SINCE:
         for name in desired.roles.keys() & server.roles.keys():
@@ -290,11 +276,7 @@ def _attribute_clauses(wanted: Attributes, actual: Attributes) -> Iterator[str]:
         if wanted.valid_until is None:
             yield "VALID UNTIL 'infinity'"
         else:
-            yield f"VALID UNTIL {literal(_timestamp(wanted.valid_until))}"
-
-
-def _timestamp(seconds: float) -> str:
-    return datetime.fromtimestamp(seconds, timezone.utc).isoformat()
+            yield f"VALID UNTIL {literal(datetime.fromtimestamp(wanted.valid_until, timezone.utc).isoformat())}"
 
 
 def _settings(role: Role, actual: ActualRole) -> Iterator[Statement]:
@@ -358,176 +340,12 @@ def _fresh_database(database: Database) -> ActualDatabase:
     return ActualDatabase(database.owner, "", "", (), database.connection_limit, acl)
 
 
-def _database_statements(desired_grants: _DesiredGrants, server: Server, contents: Contents) -> Iterator[Statement]:
-    """Yield the statements for one database, which run in one transaction."""
-    database = desired_grants.database
-    name = database.name
-    actual = server.databases.get(name) or _fresh_database(database)
-    if actual.owner != database.owner:
-        yield plain(f"ALTER DATABASE {ident(name)} OWNER TO {ident(database.owner)}", name)
-    if actual.connection_limit != database.connection_limit:
-        yield plain(f"ALTER DATABASE {ident(name)} CONNECTION LIMIT {database.connection_limit}", name)
-    yield from _schemas(database, contents)
-    yield from _extensions(database, contents)
-
-    acl = _acl_after_owner_change(actual.acl, actual.owner, database.owner)
-    yield from _container_grants(
-        f"DATABASE {ident(name)}", name, acl, database.owner, desired_grants.on_database(), desired_grants
-    )
-    for schema, owner in database.schemas.items():
-        old_owner, acl = contents.schemas.get(schema, (owner, {}))
-        acl = _acl_after_owner_change(acl, old_owner, owner)
-        yield from _container_grants(
-            f"SCHEMA {ident(schema)}", name, acl, owner, desired_grants.on_schema(schema), desired_grants
-        )
-    if "public" in contents.schemas.keys() - database.schemas.keys():
-        owner, acl = contents.schemas["public"]
-        acl = {PUBLIC: acl.get(PUBLIC, _NONE)}  # the schema is not declared, so other grantees are left alone
-        yield from _container_grants('SCHEMA "public"', name, acl, owner, {}, desired_grants)
-    yield from _object_grants(database, contents, desired_grants)
-    yield from _defaults(database, contents, desired_grants)
-
-
-def _schemas(database: Database, contents: Contents) -> Iterator[Statement]:
-    for schema, owner in database.schemas.items():
-        if schema not in contents.schemas:
-            yield plain(f"CREATE SCHEMA {ident(schema)} AUTHORIZATION {ident(owner)}", database.name)
-        elif contents.schemas[schema][0] != owner:
-            yield plain(f"ALTER SCHEMA {ident(schema)} OWNER TO {ident(owner)}", database.name)
-
-
-def _extensions(database: Database, contents: Contents) -> Iterator[Statement]:
-    for name, desired in database.extensions.items():
-        if name not in contents.extensions:
-            place = f" SCHEMA {ident(desired.schema)}" if desired.schema else ""
-            version = f" VERSION {literal(desired.version)}" if desired.version else ""
-            yield plain(f"CREATE EXTENSION {ident(name)}{place}{version} CASCADE", database.name)
-            continue
-        schema, version = contents.extensions[name]
-        if desired.schema is not None and desired.schema != schema:
-            yield plain(f"ALTER EXTENSION {ident(name)} SET SCHEMA {ident(desired.schema)}", database.name)
-        if desired.version is not None and desired.version != version:
-            yield plain(f"ALTER EXTENSION {ident(name)} UPDATE TO {literal(desired.version)}", database.name)
-
-
-class _DesiredGrants:
-    """The desired grants in one database, by level, and the grantees for which they are authoritative."""
-
-    def __init__(self, server: Server, desired: Desired, database: Database, heirs: Regranter) -> None:
-        self.database, self.heirs = database, heirs
-        self.grants = [grant for grant in desired.grants if grant.database == database.name]
-        self.managed = frozenset(desired.roles)
-        self.revoke_public = database.revoke_public
-        self.version = server.version
-
-    def privileges(self, grant: Grant) -> frozenset[str]:
-        """Return a grant's privileges, with ALL expanded for this server version."""
-        if "ALL" not in grant.privileges:
-            return grant.privileges
-        return frozenset(PRIVILEGES[grant.kind]) - ({"MAINTAIN"} if self.version < MAINTAIN_SINCE else _NONE)
-
-    def on_database(self) -> dict[str, frozenset[str]]:
-        desired: dict[str, frozenset[str]] = defaultdict(frozenset)
-        for grant in self.grants:
-            desired[grant.role] |= self.privileges(grant) if grant.kind == "database" else {"CONNECT"}
-        return desired
-
-    def on_schema(self, schema: str) -> dict[str, frozenset[str]]:
-        desired: dict[str, frozenset[str]] = defaultdict(frozenset)
-        for grant in self.grants:
-            if grant.schema == schema:
-                desired[grant.role] |= self.privileges(grant) if grant.kind == "schema" else {"USAGE"}
-        return desired
-
-    def surplus(self, role: str, have: frozenset[str], want: frozenset[str], target: str) -> frozenset[str]:
-        """Return the privileges to revoke."""
-        if role in self.managed:
-            return have - want
-        if role == PUBLIC and self.revoke_public:
-            if target.startswith("DATABASE"):
-                return have - want
-            if target == 'SCHEMA "public"':
-                return have & {"CREATE"} - want
-        return _NONE
-
-
 def _acl_after_owner_change(acl: Acl, before: str, after: str) -> Acl:
     """Return the ACL after an ownership change, which transfers the old owner's privileges to the new owner."""
     if before == after:
         return acl
     rest = {role: privileges for role, privileges in acl.items() if role != before}
     return {**rest, after: rest.get(after, _NONE) | acl.get(before, _NONE)}
-
-
-def _container_grants(  # noqa: PLR0917 - one place, one caller
-    target: str,
-    database: str,
-    acl: Acl,
-    owner: str,
-    wanted: Mapping[str, frozenset[str]],
-    desired_grants: _DesiredGrants,
-) -> Iterator[Statement]:
-    """Yield the grants on one database or schema, skipping the owner, which has all privileges."""
-    for role in sorted({*acl, *wanted} - {owner}):
-        have, want = acl.get(role, _NONE), wanted.get(role, _NONE)
-        surplus = desired_grants.surplus(role, have, want, target)
-        if surplus:
-            yield from desired_grants.heirs.before_revoke(database, role, target, surplus)
-            yield plain(f"REVOKE {privilege_list(surplus)} ON {target} FROM {grantee(role)}", database)
-        if want - have:
-            yield plain(f"GRANT {privilege_list(want - have)} ON {target} TO {grantee(role)}", database)
-
-
-def _object_grants(database: Database, contents: Contents, desired_grants: _DesiredGrants) -> Iterator[Statement]:
-    """Yield the grants on tables, sequences and functions of the declared schemas."""
-    groups: dict[tuple[str, str], list[SchemaObject]] = defaultdict(list)
-    for obj in contents.things:
-        groups[obj.schema, obj.kind].append(obj)
-    for (schema, kind), objects in sorted(groups.items()):
-        if schema not in database.schemas:
-            continue
-        grants = [grant for grant in desired_grants.grants if (grant.schema, grant.kind) == (schema, kind)]
-        for role in sorted({grant.role for grant in grants} | desired_grants.managed):
-            role_grants = [grant for grant in grants if grant.role == role]
-            yield from _role_object_grants(database.name, schema, kind, role, objects, role_grants, desired_grants)
-
-
-def _role_object_grants(  # noqa: PLR0917 - one place, one caller
-    database: str,
-    schema: str,
-    kind: str,
-    role: str,
-    things: list[SchemaObject],
-    grants: list[Grant],
-    desired_grants: _DesiredGrants,
-) -> Iterator[Statement]:
-    schema_wide = _NONE.union(*(desired_grants.privileges(grant) for grant in grants if not grant.names))
-    lacking: set[str] = set()
-    missing: dict[frozenset[str], list[str]] = defaultdict(list)
-    surplus: dict[frozenset[str], list[str]] = defaultdict(list)
-    for obj in things:
-        if obj.owner == role:
-            continue
-        have = obj.acl.get(role, _NONE)
-        named = _NONE.union(*(desired_grants.privileges(grant) for grant in grants if obj.name in grant.names))
-        lacking |= schema_wide - have
-        missing[named - schema_wide - have].append(obj.identity)
-        surplus[desired_grants.surplus(role, have, schema_wide | named, kind)].append(obj.identity)
-    for privileges, identities in _batches(surplus):
-        for identity in identities:
-            yield from desired_grants.heirs.before_revoke(database, role, f"{_ONE[kind]} {identity}", privileges)
-        yield plain(
-            f"REVOKE {privilege_list(privileges)} ON {_ONE[kind]} {', '.join(identities)} FROM {grantee(role)}",
-            database,
-        )
-    if lacking:
-        yield plain(
-            f"GRANT {privilege_list(lacking)} ON {_ALL[kind]} IN SCHEMA {ident(schema)} TO {grantee(role)}", database
-        )
-    for privileges, identities in _batches(missing):
-        yield plain(
-            f"GRANT {privilege_list(privileges)} ON {_ONE[kind]} {', '.join(identities)} TO {grantee(role)}", database
-        )
 
 
 def _batches(groups: Mapping[frozenset[str], list[str]]) -> Iterator[tuple[frozenset[str], list[str]]]:
@@ -537,31 +355,168 @@ def _batches(groups: Mapping[frozenset[str], list[str]]) -> Iterator[tuple[froze
                 yield privileges, sorted(identities)[start : start + _BATCH]
 
 
-def _defaults(database: Database, contents: Contents, desired_grants: _DesiredGrants) -> Iterator[Statement]:
-    """Yield the default privileges in the declared schemas."""
-    desired: dict[tuple[str, str, str], dict[str, frozenset[str]]] = defaultdict(lambda: defaultdict(frozenset))
-    for grant in desired_grants.grants:
-        for creator in grant.creators - {grant.role}:
-            desired[creator, grant.schema, grant.kind][grant.role] |= desired_grants.privileges(grant)
-    for key in sorted({*desired, *contents.defaults}):
-        creator, schema, kind = key
-        if schema not in database.schemas:
-            continue
-        acl, desired_acl = contents.defaults.get(key, {}), desired.get(key, {})
-        head = f"ALTER DEFAULT PRIVILEGES FOR ROLE {ident(creator)} IN SCHEMA {ident(schema)}"
-        for role in sorted({*acl, *desired_acl} - {creator}):
-            have, want = acl.get(role, _NONE), desired_acl.get(role, _NONE)
-            surplus = desired_grants.surplus(role, have, want, kind)
+class _DatabasePlan:
+    """The plan for one database: its desired grants by level, and the grantees for which they are authoritative."""
+
+    def __init__(self, server: Server, desired: Desired, database: Database, regranter: Regranter) -> None:
+        self.database, self.regranter = database, regranter
+        self.actual = server.databases.get(database.name) or _fresh_database(database)
+        self.contents = server.contents.get(database.name, TEMPLATE0)
+        self.grants = [grant for grant in desired.grants if grant.database == database.name]
+        self.managed = frozenset(desired.roles)
+        self.version = server.version
+
+    def statements(self) -> Iterator[Statement]:
+        """Yield the statements for the database, which run in one transaction."""
+        database, actual, schemas = self.database, self.actual, self.contents.schemas
+        target = f"DATABASE {ident(database.name)}"
+        if actual.owner != database.owner:
+            yield self._sql(f"ALTER {target} OWNER TO {ident(database.owner)}")
+        if actual.connection_limit != database.connection_limit:
+            yield self._sql(f"ALTER {target} CONNECTION LIMIT {database.connection_limit}")
+        yield from self._schemas()
+        yield from self._extensions()
+
+        acl = _acl_after_owner_change(actual.acl, actual.owner, database.owner)
+        yield from self._container_grants(target, acl, database.owner, self._on_database())
+        for schema, owner in database.schemas.items():
+            old_owner, acl = schemas.get(schema, (owner, {}))
+            acl = _acl_after_owner_change(acl, old_owner, owner)
+            yield from self._container_grants(f"SCHEMA {ident(schema)}", acl, owner, self._on_schema(schema))
+        if "public" in schemas.keys() - database.schemas.keys():
+            owner, acl = schemas["public"]
+            acl = {PUBLIC: acl.get(PUBLIC, _NONE)}  # the schema is not declared, so other grantees are left alone
+            yield from self._container_grants('SCHEMA "public"', acl, owner, {})
+        yield from self._object_grants()
+        yield from self._defaults()
+
+    def _sql(self, sql: str) -> Statement:
+        return plain(sql, self.database.name)
+
+    def _grant(self, privileges: Iterable[str], target: str, role: str, head: str = "") -> Statement:
+        return self._sql(f"{head}GRANT {privilege_list(privileges)} ON {target} TO {grantee(role)}")
+
+    def _revoke(self, privileges: Iterable[str], target: str, role: str, head: str = "") -> Statement:
+        return self._sql(f"{head}REVOKE {privilege_list(privileges)} ON {target} FROM {grantee(role)}")
+
+    def _schemas(self) -> Iterator[Statement]:
+        for schema, owner in self.database.schemas.items():
+            if schema not in self.contents.schemas:
+                yield self._sql(f"CREATE SCHEMA {ident(schema)} AUTHORIZATION {ident(owner)}")
+            elif self.contents.schemas[schema][0] != owner:
+                yield self._sql(f"ALTER SCHEMA {ident(schema)} OWNER TO {ident(owner)}")
+
+    def _extensions(self) -> Iterator[Statement]:
+        for name, desired in self.database.extensions.items():
+            if name not in self.contents.extensions:
+                place = f" SCHEMA {ident(desired.schema)}" if desired.schema else ""
+                version = f" VERSION {literal(desired.version)}" if desired.version else ""
+                yield self._sql(f"CREATE EXTENSION {ident(name)}{place}{version} CASCADE")
+                continue
+            schema, version = self.contents.extensions[name]
+            if desired.schema is not None and desired.schema != schema:
+                yield self._sql(f"ALTER EXTENSION {ident(name)} SET SCHEMA {ident(desired.schema)}")
+            if desired.version is not None and desired.version != version:
+                yield self._sql(f"ALTER EXTENSION {ident(name)} UPDATE TO {literal(desired.version)}")
+
+    def _privileges(self, grant: Grant) -> frozenset[str]:
+        """Return a grant's privileges, with ALL expanded for this server version."""
+        if "ALL" not in grant.privileges:
+            return grant.privileges
+        return frozenset(PRIVILEGES[grant.kind]) - ({"MAINTAIN"} if self.version < MAINTAIN_SINCE else _NONE)
+
+    def _on_database(self) -> Acl:
+        desired: dict[str, frozenset[str]] = defaultdict(frozenset)
+        for grant in self.grants:
+            desired[grant.role] |= self._privileges(grant) if grant.kind == "database" else {"CONNECT"}
+        return desired
+
+    def _on_schema(self, schema: str) -> Acl:
+        desired: dict[str, frozenset[str]] = defaultdict(frozenset)
+        for grant in self.grants:
+            if grant.schema == schema:
+                desired[grant.role] |= self._privileges(grant) if grant.kind == "schema" else {"USAGE"}
+        return desired
+
+    def _surplus(self, role: str, have: frozenset[str], want: frozenset[str], target: str) -> frozenset[str]:
+        """Return the privileges to revoke."""
+        if role in self.managed:
+            return have - want
+        if role == PUBLIC and self.database.revoke_public:
+            if target.startswith("DATABASE"):
+                return have - want
+            if target == 'SCHEMA "public"':
+                return have & {"CREATE"} - want
+        return _NONE
+
+    def _container_grants(self, target: str, acl: Acl, owner: str, wanted: Acl) -> Iterator[Statement]:
+        """Yield the grants on one database or schema, skipping the owner, which has all privileges."""
+        for role in sorted({*acl, *wanted} - {owner}):
+            have, want = acl.get(role, _NONE), wanted.get(role, _NONE)
+            surplus = self._surplus(role, have, want, target)
             if surplus:
-                yield plain(
-                    f"{head} REVOKE {privilege_list(surplus)} ON {_DEFAULT_PRIVILEGES[kind]} FROM {grantee(role)}",
-                    database.name,
-                )
+                yield from self.regranter.before_revoke(self.database.name, role, target, surplus)
+                yield self._revoke(surplus, target, role)
             if want - have:
-                yield plain(
-                    f"{head} GRANT {privilege_list(want - have)} ON {_DEFAULT_PRIVILEGES[kind]} TO {grantee(role)}",
-                    database.name,
-                )
+                yield self._grant(want - have, target, role)
+
+    def _object_grants(self) -> Iterator[Statement]:
+        """Yield the grants on tables, sequences and functions of the declared schemas."""
+        groups: dict[tuple[str, str], list[SchemaObject]] = defaultdict(list)
+        for obj in self.contents.things:
+            groups[obj.schema, obj.kind].append(obj)
+        for (schema, kind), objects in sorted(groups.items()):
+            if schema not in self.database.schemas:
+                continue
+            grants = [grant for grant in self.grants if (grant.schema, grant.kind) == (schema, kind)]
+            for role in sorted({grant.role for grant in grants} | self.managed):
+                role_grants = [grant for grant in grants if grant.role == role]
+                yield from self._role_object_grants(schema, kind, role, objects, role_grants)
+
+    def _role_object_grants(
+        self, schema: str, kind: str, role: str, objects: list[SchemaObject], grants: list[Grant]
+    ) -> Iterator[Statement]:
+        schema_wide = _NONE.union(*(self._privileges(grant) for grant in grants if not grant.names))
+        lacking: set[str] = set()
+        missing: dict[frozenset[str], list[str]] = defaultdict(list)
+        surplus: dict[frozenset[str], list[str]] = defaultdict(list)
+        for obj in objects:
+            if obj.owner == role:
+                continue
+            have = obj.acl.get(role, _NONE)
+            named = _NONE.union(*(self._privileges(grant) for grant in grants if obj.name in grant.names))
+            lacking |= schema_wide - have
+            missing[named - schema_wide - have].append(obj.identity)
+            surplus[self._surplus(role, have, schema_wide | named, kind)].append(obj.identity)
+        keyword = _KEYWORDS[kind]
+        for privileges, identities in _batches(surplus):
+            for identity in identities:
+                yield from self.regranter.before_revoke(self.database.name, role, f"{keyword} {identity}", privileges)
+            yield self._revoke(privileges, f"{keyword} {', '.join(identities)}", role)
+        if lacking:
+            yield self._grant(lacking, f"ALL {keyword}S IN SCHEMA {ident(schema)}", role)
+        for privileges, identities in _batches(missing):
+            yield self._grant(privileges, f"{keyword} {', '.join(identities)}", role)
+
+    def _defaults(self) -> Iterator[Statement]:
+        """Yield the default privileges in the declared schemas."""
+        desired: dict[tuple[str, str, str], dict[str, frozenset[str]]] = defaultdict(lambda: defaultdict(frozenset))
+        for grant in self.grants:
+            for creator in grant.creators - {grant.role}:
+                desired[creator, grant.schema, grant.kind][grant.role] |= self._privileges(grant)
+        for key in sorted({*desired, *self.contents.defaults}):
+            creator, schema, kind = key
+            if schema not in self.database.schemas:
+                continue
+            acl, desired_acl = self.contents.defaults.get(key, {}), desired.get(key, {})
+            head = f"ALTER DEFAULT PRIVILEGES FOR ROLE {ident(creator)} IN SCHEMA {ident(schema)} "
+            for role in sorted({*acl, *desired_acl} - {creator}):
+                have, want = acl.get(role, _NONE), desired_acl.get(role, _NONE)
+                surplus = self._surplus(role, have, want, kind)
+                if surplus:
+                    yield self._revoke(surplus, f"{_KEYWORDS[kind]}S", role, head)
+                if want - have:
+                    yield self._grant(want - have, f"{_KEYWORDS[kind]}S", role, head)
 
 
 def _removals(server: Server, desired: Desired, regranter: Regranter) -> Iterator[Statement]:
