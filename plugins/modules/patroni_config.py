@@ -136,7 +136,7 @@ url:
   type: str
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import asdict
 from typing import Any
 
@@ -163,10 +163,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
 SYNC_TIMEOUT = 180
 
 
-def restart(options: Mapping[str, Any], waiting: Sequence[str]) -> list[str]:
-    """Perform the pending restarts, if any. Raises guard.Refused or Failed."""
-    if not waiting:
-        return []
+def restart(options: Mapping[str, Any]) -> list[str]:
+    """Perform the pending restarts. Raises guard.Refused or Failed."""
     adapter = guard.create_adapter(options)
     return patroni_restart.rolling_restart(adapter, lambda name: create_lock({**options, "name": name}), SYNC_TIMEOUT)
 
@@ -207,12 +205,10 @@ def main() -> None:
     try:
         outcome = reconcile(Client(urls, **options), config, check=module.check_mode, timeout=timeout)
         restarts: list[str] = []
-        if guard:
-            restarts = (
-                predict_restarts(module, guard, outcome)
-                if module.check_mode
-                else restart(guard, outcome.restart_required)
-            )
+        if guard and module.check_mode:
+            restarts = predict_restarts(module, guard, outcome)
+        elif guard and outcome.restart_required:
+            restarts = restart(guard)
     except cluster_guard.Refused as refusal:
         refusals.fail(module, "postgresql", refusal, "a member has a pending restart")
     except Failed as error:
@@ -231,7 +227,10 @@ def main() -> None:
         "changed": bool(outcome.plan.changes or restarts),
         "restarts": restarts,
         "restart_required": list(outcome.restart_required),
-        "restart": {key: list(value) if key != "order" else value for key, value in asdict(outcome.restart).items()},
+        "restart": {
+            "order": outcome.restart.order,
+            **{key: list(names) for key, names in asdict(outcome.restart).items()},
+        },
         "url": outcome.url,
     }
     if outcome.plan.changes:

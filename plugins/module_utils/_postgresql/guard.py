@@ -219,12 +219,7 @@ class Adapter:
 
     def load(self) -> State:
         """Query the cluster and each member."""
-        responses: dict[str, Mapping[str, Any] | str] = {}
-        for name, url in self.urls.items():
-            try:
-                responses[name] = self.client.request(url, "/patroni")
-            except (UnreachableError, FailedError) as error:
-                responses[name] = str(error)
+        responses = {name: self._member_status(url) for name, url in self.urls.items()}
         try:
             url, cluster = self.client.first("/cluster")
             config = self.client.request(url, "/config")
@@ -234,7 +229,7 @@ class Adapter:
         self._names = {name: str(member["name"]) for name, member in listed.items()}
         for name, member in listed.items():
             if name not in responses and member.get("api_url"):
-                responses[name] = self._member_status(member["api_url"])
+                responses[name] = self._member_status(member["api_url"].removesuffix("/patroni"))
         mode = str(config.get("synchronous_mode", "off")).lower()
         return State(
             merge(listed, responses),
@@ -243,9 +238,9 @@ class Adapter:
             pause=bool(cluster.get("pause")),
         )
 
-    def _member_status(self, api_url: str) -> Mapping[str, Any] | str:
+    def _member_status(self, url: str) -> Mapping[str, Any] | str:
         try:
-            response: Mapping[str, Any] = self.client.request(api_url.removesuffix("/patroni"), "/patroni")
+            response: Mapping[str, Any] = self.client.request(url, "/patroni")
         except (UnreachableError, FailedError) as error:
             return str(error)
         return response
@@ -261,9 +256,8 @@ class Adapter:
 
     def overdue(self, name: str) -> dict[str, str]:
         """Request a restart if Patroni runs under an old name, which only a restart changes."""
-        try:
-            status = self.client.request(self.urls[name], "/patroni")
-        except (UnreachableError, FailedError):  # Patroni is not running, or its certificate does not exist yet
+        status = self._member_status(self.urls[name])
+        if isinstance(status, str):  # Patroni is not running, or its certificate does not exist yet
             return {}
         return {} if _running_name(status) in ("", name) else {"patroni.service": "restart"}
 

@@ -13,18 +13,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS, SYNCHRONOUS
 
-LEADERS = ("leader", "standby_leader")
-SYNCHRONOUS = ("sync_standby", "quorum_standby")
-
-
-@dataclass(frozen=True)
-class Expected:
-    """The declared cluster: member names, whether commits wait for a standby, and the maximum lag in bytes."""
-
-    members: Sequence[str]
-    synchronous: bool
-    lag: int = 16 * 1024 * 1024
+#: The maximum lag in bytes.
+MAX_LAG = 16 * 1024 * 1024
 
 
 @dataclass(frozen=True)
@@ -39,9 +31,10 @@ class ProbeResult:
     units: Mapping[str, str] = field(default_factory=dict)
 
 
-def check_cluster(expected: Expected, cluster: Mapping[str, Any]) -> list[str]:
+def check_cluster(cluster: Mapping[str, Any], declared: Sequence[str], *, synchronous: bool) -> list[str]:
     """Return the problems in Patroni's response to `GET /cluster`.
 
+    declared: the names of the members. synchronous: whether commits wait for a standby.
     Response format: https://patroni.readthedocs.io/en/latest/rest_api.html, section Cluster status endpoints.
     """
     members = {member["name"]: member for member in cluster.get("members", ())}
@@ -50,32 +43,28 @@ def check_cluster(expected: Expected, cluster: Mapping[str, Any]) -> list[str]:
     if len(leaders) != 1:
         problems.append(f"{len(leaders)} leaders: {', '.join(leaders) or 'nobody'}")
     timelines = {members[name].get("timeline") for name in leaders}
-    for name in expected.members:
+    for name in declared:
         if name not in members:
             problems.append(f"{name} is not a member of the cluster (it is down, or never joined)")
             continue
-        problems.extend(
-            _check_member(name, members[name], leader=name in leaders, timelines=timelines, lag=expected.lag)
-        )
-    problems.extend(f"{name} is a member but is not declared" for name in members if name not in expected.members)
+        problems.extend(_check_member(name, members[name], leader=name in leaders, timelines=timelines))
+    problems.extend(f"{name} is a member but is not declared" for name in members if name not in declared)
     standbys = [name for name, member in members.items() if member.get("role") in SYNCHRONOUS]
-    if expected.synchronous and len(expected.members) > 1 and not standbys:
+    if synchronous and len(declared) > 1 and not standbys:
         problems.append("no synchronous standby: commits are acknowledged by one member only")
     if cluster.get("pause"):
         problems.append("Patroni is paused, so there is no automatic failover")
     return problems
 
 
-def _check_member(
-    name: str, member: Mapping[str, Any], *, leader: bool, timelines: Collection[Any], lag: int
-) -> Iterable[str]:
+def _check_member(name: str, member: Mapping[str, Any], *, leader: bool, timelines: Collection[Any]) -> Iterable[str]:
     state = member.get("state")
     if state not in (("running", "streaming") if leader else ("streaming",)):  # the leader of a standby cluster streams
         yield f"{name} is {state or 'in an unknown state'}, not {'running' if leader else 'streaming'}"
     elif timelines and member.get("timeline") not in timelines:
         yield f"{name} is on timeline {member.get('timeline')}, the leader on {', '.join(map(str, timelines))}"
     member_lag = member.get("lag", 0)
-    if not leader and (not isinstance(member_lag, int) or member_lag > lag):
+    if not leader and (not isinstance(member_lag, int) or member_lag > MAX_LAG):
         yield f"{name} lags by {member_lag} bytes" if isinstance(member_lag, int) else f"the lag of {name} is unknown"
     if member.get("pending_restart"):
         yield f"{name} has a pending restart for changed parameters"

@@ -14,7 +14,7 @@ import difflib
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc
@@ -147,19 +147,15 @@ class Restart:
     raised: tuple[str, ...] = ()
     lowered: tuple[str, ...] = ()
     other: tuple[str, ...] = ()
-    order: str = field(init=False, default="none")
 
-    def __post_init__(self) -> None:
-        """Derive the order."""
-        if self.raised and self.lowered:
-            order = "mixed"
-        elif self.raised:
-            order = "standbys_first"
-        elif self.lowered:
-            order = "primary_first"
-        else:
-            order = "any" if self.other else "none"
-        object.__setattr__(self, "order", order)
+    @property
+    def order(self) -> str:
+        """The restart order."""
+        if self.raised:
+            return "mixed" if self.lowered else "standbys_first"
+        if self.lowered:
+            return "primary_first"
+        return "any" if self.other else "none"
 
     def __bool__(self) -> bool:
         """Return whether any parameter requires a restart."""
@@ -168,18 +164,14 @@ class Restart:
 
 def _walk(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Yield every nested key path and value, including containers."""
-    if isinstance(value, Mapping):
-        for key, item in value.items():
+    if isinstance(value, (Mapping, list, tuple)):
+        for key, item in value.items() if isinstance(value, Mapping) else enumerate(value):
             yield (*path, str(key)), item
             yield from _walk(item, (*path, str(key)))
-    elif isinstance(value, (list, tuple)):
-        for index, item in enumerate(value):
-            yield (*path, str(index)), item
-            yield from _walk(item, (*path, str(index)))
 
 
-def _is_secret(path: Path, value: Any) -> bool:
-    return bool(_SECRET_KEY.search(path[-1])) or (isinstance(value, str) and bool(_SECRET_VALUE.search(value)))
+def _contains_secret(value: Any) -> bool:
+    return isinstance(value, str) and bool(_SECRET_VALUE.search(value))
 
 
 def _as_integer(value: object) -> int | None:
@@ -262,7 +254,7 @@ def _problems(desired: Mapping[str, Any]) -> Iterator[str]:
     yield from _key_problems(desired)
     yield from _postgresql_problems(postgresql, parameters)
     for path, value in _walk(desired):
-        if _is_secret(path, value):
+        if _SECRET_KEY.search(path[-1]) or _contains_secret(value):
             yield (
                 f"{'.'.join(path)}: looks like a secret; the dynamic configuration is readable by every client of the "
                 "DCS and of the REST API. Put it in each member's local Patroni configuration"
@@ -365,16 +357,13 @@ def pending_restart(cluster: Mapping[str, Any]) -> list[str]:
     return sorted(member["name"] for member in cluster.get("members", ()) if member.get("pending_restart"))
 
 
-def mask(value: Any, path: Path = ("",)) -> Any:
+def mask(value: Any) -> Any:
     """Return the configuration for display, with anything that looks like a secret masked."""
     if isinstance(value, Mapping):
-        return {
-            str(key): MASK if _SECRET_KEY.search(str(key)) else mask(item, (*path, str(key)))
-            for key, item in value.items()
-        }
+        return {str(key): MASK if _SECRET_KEY.search(str(key)) else mask(item) for key, item in value.items()}
     if isinstance(value, (list, tuple)):
-        return [mask(item, path) for item in value]
-    return MASK if _is_secret(path, value) else value
+        return [mask(item) for item in value]
+    return MASK if _contains_secret(value) else value
 
 
 def to_yaml(value: Mapping[str, Any], indent: str = "") -> str:

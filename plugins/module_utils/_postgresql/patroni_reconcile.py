@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-import time
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Any
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
+    Client,
     FailedError,
     ResponseLostError,
     UnavailableError,
@@ -22,18 +23,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patr
 GRACE = 10
 #: Seconds that a member has to flag a pending restart after it applied the change.
 PENDING_RESTART_TIMEOUT = 10
-
-
-class Client(Protocol):
-    """The subset of `patroni_rest.Client` that this module uses."""
-
-    urls: list[str]
-
-    def request(self, url: str, path: str, *, method: str = "GET", body: object = None) -> Any:
-        """Send one request to one member."""
-
-    def first(self, path: str, *, retry_for: float = 0) -> tuple[str, Any]:
-        """Try the members in order and return the first response."""
 
 
 class NotConvergedError(Exception):
@@ -52,13 +41,7 @@ class Outcome:
 
 
 def reconcile(
-    client: Client,
-    desired: Mapping[str, Any],
-    *,
-    check: bool,
-    timeout: float,
-    clock: Callable[[], float] = time.monotonic,
-    sleep: Callable[[float], None] = time.sleep,
+    client: Client, desired: Mapping[str, Any], *, check: bool, timeout: float, clock: Clock = REAL
 ) -> Outcome:
     """Reconcile the configuration; with `check`, only report what would change.
 
@@ -80,11 +63,10 @@ def reconcile(
 
     before, plan = _write(client, url, before, desired, plan)
     seconds = max(_number(before.get("loop_wait")), _number(plan.after.get("loop_wait"))) + GRACE
-    members = _confirm(client, desired, seconds, clock, sleep)
+    members = _confirm(client, desired, seconds, clock)
     restart = patroni.restart(plan.changes)
-    pending = set(_pending(client, url)) | _poll_pending_restarts(
-        client, members, PENDING_RESTART_TIMEOUT if restart else 0, clock, sleep
-    )
+    pending = set(_pending(client, url))
+    pending |= _poll_pending_restarts(client, members, PENDING_RESTART_TIMEOUT if restart else 0, clock)
     return Outcome(url, before, plan, restart, tuple(sorted(pending)))
 
 
@@ -116,20 +98,14 @@ def _write(
     return before, plan
 
 
-def _confirm(
-    client: Client,
-    desired: Mapping[str, Any],
-    seconds: float,
-    clock: Callable[[], float],
-    sleep: Callable[[float], None],
-) -> list[str]:
+def _confirm(client: Client, desired: Mapping[str, Any], seconds: float, clock: Clock) -> list[str]:
     """Wait until every reachable member reports the new configuration, and return their addresses.
 
     A member serves the configuration from its last HA loop, so this also confirms that it has applied the change.
     """
-    deadline = clock() + seconds
     waiting, confirmed = list(client.urls), []
-    while True:
+
+    def unconfirmed() -> list[str]:
         for url in list(waiting):
             try:
                 current = client.request(url, "/config")
@@ -141,10 +117,9 @@ def _confirm(
             if not patroni.plan(current, desired).patch:
                 waiting.remove(url)
                 confirmed.append(url)
-        if not waiting or clock() >= deadline:
-            break
-        sleep(0.5)
-    stale = [url for url in waiting if _differs(client, url, desired)]
+        return waiting
+
+    stale = [url for url in until(unconfirmed, seconds, 0.5, clock) if _differs(client, url, desired)]
     if stale or not confirmed:
         raise NotConvergedError(
             f"{', '.join(stale) or 'no member'} did not report the new configuration within {seconds:g} s; "
@@ -165,11 +140,9 @@ def _pending(client: Client, url: str) -> tuple[str, ...]:
     return tuple(patroni.pending_restart(client.request(url, "/cluster")))
 
 
-def _poll_pending_restarts(
-    client: Client, members: list[str], seconds: float, clock: Callable[[], float], sleep: Callable[[float], None]
-) -> set[str]:
+def _poll_pending_restarts(client: Client, members: list[str], seconds: float, clock: Clock) -> set[str]:
     """Query each member for a pending restart, because the cluster view is one HA loop behind."""
-    deadline = clock() + seconds
+    deadline = clock.now() + seconds
     waiting, names = set(members), set()
     while waiting:
         for url in sorted(waiting):
@@ -181,7 +154,7 @@ def _poll_pending_restarts(
                 waiting.discard(url)
                 name = state.get("patroni", {}).get("name")  # reported since Patroni 3.1
                 names.update([name] if name else [])
-        if clock() >= deadline:
+        if clock.now() >= deadline:
             break
-        sleep(0.5)
+        clock.sleep(0.5)
     return names

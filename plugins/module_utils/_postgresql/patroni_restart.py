@@ -13,29 +13,18 @@ from __future__ import annotations
 import functools
 from collections import Counter
 from collections.abc import Callable
-from typing import Protocol
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host import wait
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS, Member, State
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS, Adapter, Member, State
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni import ORDERED, Restart
 
 #: A standby needs two restarts when one limit is raised and another lowered, and a third when it had not replayed the
 #: primary's new limit yet.
 ATTEMPTS = 3
-
-
-class Adapter(guard.Adapter, Protocol):
-    """The subset of `guard.Adapter` that this module uses."""
-
-    def load(self) -> State:
-        """Read the cluster state."""
-
-    def restart(self, name: str) -> None:
-        """Restart PostgreSQL on a member and wait for completion."""
 
 
 def _limit_changes(member: Member) -> set[str]:

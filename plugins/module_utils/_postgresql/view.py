@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import health as rules
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS
 
 SETTINGS = "SELECT name, current_setting(name), unit FROM pg_settings WHERE name = ANY(%s)"
 #: The shared libraries that a database's functions use, excluding the server's built-in functions.
@@ -93,7 +94,6 @@ def wait_for_healthy(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
 
     Patroni applies one change per HA loop, such as a change of the synchronous standbys.
     """
-    expected = rules.Expected(params["members"], params["synchronous"])
     client = patroni_rest.Client(params["patroni_urls"], ca_path=params["ca"])
     deadline = time.monotonic() + params["timeout"]
     while True:
@@ -102,8 +102,8 @@ def wait_for_healthy(params: Mapping[str, Any]) -> tuple[str | None, list[str]]:
         except patroni_rest.UnavailableError as error:
             leader, problems = None, [f"Patroni does not respond on any member: {error}"]
         else:
-            leader = next((one["name"] for one in cluster["members"] if one["role"] in rules.LEADERS), None)
-            problems = rules.check_cluster(expected, cluster)
+            leader = next((one["name"] for one in cluster["members"] if one["role"] in LEADERS), None)
+            problems = rules.check_cluster(cluster, params["members"], synchronous=params["synchronous"])
         if not problems or time.monotonic() > deadline:
             return leader, problems
         time.sleep(1)

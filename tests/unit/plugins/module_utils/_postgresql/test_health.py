@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.health import (
-    Expected,
     ProbeResult,
     check_client,
     check_cluster,
@@ -147,28 +146,20 @@ def cluster(*, a: dict[str, Any] | None = None, b: dict[str, Any] | None = None,
 def test_judge_cluster_reports_leader_member_and_replication_problems(
     response: dict[str, Any], problems: list[str]
 ) -> None:
-    assert check_cluster(Expected(NAMES, synchronous=True), response) == problems
+    assert check_cluster(response, NAMES, synchronous=True) == problems
 
 
 @pytest.mark.parametrize(
-    ("declared", "response", "problems"),
+    ("declared", "synchronous", "response"),
     [
-        pytest.param(
-            Expected(NAMES, synchronous=False), cluster(b={"role": "replica"}), [], id="asynchronous on purpose"
-        ),
-        pytest.param(Expected(("data-a1",), synchronous=True), {"members": [LEADER]}, [], id="one member only"),
-        pytest.param(
-            Expected(NAMES, synchronous=True, lag=10),
-            cluster(b={"lag": 11}),
-            ["data-b1 lags by 11 bytes"],
-            id="a lower lag limit",
-        ),
+        pytest.param(NAMES, False, cluster(b={"role": "replica"}), id="asynchronous on purpose"),
+        pytest.param(("data-a1",), True, {"members": [LEADER]}, id="one member only"),
     ],
 )
-def test_judge_cluster_uses_declared_members_sync_mode_and_lag_limit(
-    declared: Expected, response: dict[str, Any], problems: list[str]
+def test_judge_cluster_uses_declared_members_and_sync_mode(
+    declared: tuple[str, ...], synchronous: bool, response: dict[str, Any]
 ) -> None:
-    assert check_cluster(declared, response) == problems
+    assert check_cluster(response, declared, synchronous=synchronous) == []
 
 
 def test_settings_are_compared_in_the_units_of_the_server() -> None:

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_reconcile import (
     NotConvergedError,
@@ -83,7 +84,7 @@ class Cluster:
         self.now += seconds
 
     def reconcile(self, desired: dict[str, Any], *, check: bool = False) -> Any:
-        return reconcile(self, desired, check=check, timeout=5, clock=self.clock, sleep=self.sleep)
+        return reconcile(self, desired, check=check, timeout=5, clock=Clock(self.clock, self.sleep))
 
 
 def _patch(config: dict[str, Any], data: dict[str, Any]) -> dict[str, Any]:
