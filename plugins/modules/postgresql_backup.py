@@ -76,7 +76,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup as rules
 
 UNIT = "holdfast-postgresql-backup@{}.service"
-SCRIPT = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
 RUN = Path("/var/lib/holdfast/postgresql-backup/run.json")
 
 
@@ -111,7 +110,7 @@ def main() -> None:
         for name in module.params["confirm_data_loss"]:
             kind, _, system = name.partition("/")
             if kind == "postgresql":
-                run(["runuser", "-u", "postgres", "--", SCRIPT, "give-up", system])
+                run(["runuser", "-u", "postgres", "--", rules.SCRIPT, "give-up", system])
         record = back_up(module.params["timeout"], due=module.params["due"])
     except (Failed, OSError, ValueError) as error:
         module.fail_json(msg=f"postgresql backup: {error}")

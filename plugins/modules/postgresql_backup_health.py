@@ -71,7 +71,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup as rules
 
-REPORT = ["runuser", "-u", "postgres", "--", "/usr/local/lib/holdfast/pgbackrest_postgresql.py", "report"]
+REPORT = ["runuser", "-u", "postgres", "--", rules.SCRIPT, "report"]
 
 
 def wait_for_report(timeout: int) -> dict[str, Any]:

@@ -69,36 +69,16 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_spec
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup, patroni_rest
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard as postgresql_guard
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup, restore_steps
 
 AS_POSTGRES = ["runuser", "-u", "postgres", "--"]
 
 
-def has_leader(guard: Mapping[str, Any]) -> bool:
-    """Return whether the cluster has a leader, in which case a new member joins as a replica."""
-    try:
-        members = postgresql_guard.client(guard).first("/cluster")[1].get("members", ())
-    except (patroni_rest.UnavailableError, FileNotFoundError):
-        return False
-    return any(one.get("role") == "leader" for one in members)
-
-
 def find_previous_clusters(params: Mapping[str, Any]) -> list[data_loss.Loss]:
     """Return the previous clusters that have backups in the stores. Raises Failed."""
-    argv = [
-        *AS_POSTGRES,
-        "pgbackrest",
-        "--log-level-console=off",
-        f"--stanza={params['stanza']}",
-        "--output=json",
-        "info",
-    ]
-    output = run(argv, timeout=300).out
+    argv = ["pgbackrest", "--log-level-console=off", f"--stanza={params['stanza']}", "--output=json", "info"]
+    output = run([*AS_POSTGRES, *argv], timeout=300).out
     try:
         return backup.abandoned_clusters(json.loads(output, strict=False))
     except ValueError as error:
@@ -107,19 +87,16 @@ def find_previous_clusters(params: Mapping[str, Any]) -> list[data_loss.Loss]:
 
 def prepare_bootstrap(params: Mapping[str, Any]) -> list[str]:
     """Prepare the bootstrap and return the confirmed losses. Raises Failed if a loss is not confirmed."""
-    losses = [] if has_leader(params["guard"]) else find_previous_clusters(params)
+    # If the cluster has a leader, a new member joins as a replica.
+    has_leader = any(one.get("role") == "leader" for one in restore_steps.cluster_members(params))
+    losses = [] if has_leader else find_previous_clusters(params)
     reasons = data_loss.unconfirmed(losses, params["confirm_data_loss"])
     if reasons:
         raise Failed("; ".join(reasons))
     for loss in losses:
-        script = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
-        run([*AS_POSTGRES, script, "give-up", loss.name.removeprefix("postgresql/")])
+        run([*AS_POSTGRES, backup.SCRIPT, "give-up", loss.name.removeprefix("postgresql/")])
     if losses:
-        keys = {
-            "key": client.encode_field(params["prefix"]),
-            "range_end": client.encode_field(range_end(params["prefix"])),
-        }
-        lock_client(params["guard"]).post("kv/deleterange", keys)
+        restore_steps.delete_dcs_keys(params)
     return [loss.name for loss in losses]
 
 

@@ -131,8 +131,8 @@ system:
   returned: for V(promote)
 """
 
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
+from contextlib import nullcontext
 from dataclasses import asdict
 from datetime import datetime, timezone
 from typing import Any
@@ -174,21 +174,7 @@ def plan(module: AnsibleModule) -> dict[str, Any]:
             if problem:
                 module.warn(f"{problem}; recovery stops at the end of the archived WAL")
             operation = build_plan(server.read_catalog(steps.recovery_instance(params), target))
-    return {"changed": False, "operation": rules.dump(operation), "leader": leader["name"] if leader else None}
-
-
-@contextmanager
-def cluster_lock(module: AnsibleModule) -> Iterator[None]:
-    """Hold the cluster lock, which this run keeps until it is released."""
-    if module.check_mode:
-        yield
-        return
-    lock = create_lock(module.params["guard"])
-    lock.join()
-    try:
-        yield
-    finally:
-        lock.leave()
+    return {"changed": False, "operation": asdict(operation), "leader": leader["name"] if leader else None}
 
 
 def run_step(module: AnsibleModule) -> dict[str, Any]:
@@ -199,7 +185,7 @@ def run_step(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             create_lock(params["guard"]).release()
         return {"changed": False}
-    with cluster_lock(module):
+    with nullcontext() if module.check_mode else steps.cluster_lock(params):
         if step == "inspect":
             return {"changed": False, "look": asdict(steps.inspect_member(params))}
         if step == "plan":
@@ -213,10 +199,10 @@ def run_step(module: AnsibleModule) -> dict[str, Any]:
 def apply_step(step: str, params: Mapping[str, Any]) -> dict[str, Any]:
     """Run a step that makes changes and return the module result."""
     if step == "recover":
-        return {"changed": True, "operation": rules.dump(steps.recover(params))}
+        return {"changed": True, "operation": asdict(steps.recover(params))}
     if step == "promote":
         operation, system = steps.promote(params)
-        return {"changed": True, "operation": rules.dump(operation), "system": system}
+        return {"changed": True, "operation": asdict(operation), "system": system}
     if step in ("finish", "abandon"):
         return {"changed": (steps.finish if step == "finish" else steps.abandon)(params)}
     (steps.stop_member if step == "stop" else steps.rejoin)(params)

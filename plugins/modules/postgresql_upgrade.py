@@ -144,7 +144,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, host_lock, unfinished
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, upgrade_preflight
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
+    driver,
+    restore_steps,
+    upgrade_preflight,
+)
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade as rules
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade_steps as steps
 
@@ -189,17 +193,12 @@ def run_step(params: Mapping[str, Any], *, check_mode: bool) -> dict[str, Any]:
         return {}
     if check_mode:
         return {} if params["step"] == "release" else run_locked_step(params, check_mode=True)
-    lock = create_lock(params["guard"])
     if params["step"] == "release":
-        lock.release()
+        create_lock(params["guard"]).release()
         return {}
-    lock.join()
-    try:
-        # A killed run's step can outlive its lease, if etcd is unavailable.
-        with host_lock.restore_lock(steps.SERVICE):
-            return run_locked_step(params, check_mode=False)
-    finally:
-        lock.leave()
+    # A killed run's step can outlive its lease, if etcd is unavailable.
+    with restore_steps.cluster_lock(params), host_lock.restore_lock(steps.SERVICE):
+        return run_locked_step(params, check_mode=False)
 
 
 def main() -> None:

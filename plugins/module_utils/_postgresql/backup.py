@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
 
+SCRIPT = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
 # Allows for the hourly check for overdue backups and for the duration of the backup.
 GRACE_SECONDS = 2 * 3600
 

@@ -15,10 +15,10 @@ from ansible_collections.holdfast.platform.plugins.module_utils._backup.reposito
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.pgbackrest_choice import SEGMENT_BYTES
 
 SETTINGS = Path("/etc/holdfast/postgresql/backup.json")
 SEGMENT = re.compile(r"/([0-9A-F]{24})-")
-SEGMENT_BYTES = 16 * 1024 * 1024
 
 
 def window(
@@ -72,13 +72,9 @@ def _read(stanza: str, store: str) -> Repository:
     def note(one: choice.Backup) -> str:
         if one.system != system:
             return f"of the previous cluster {one.system}"
-        return (
-            "damaged pages"
-            if one.damaged
-            else ""
-            if catalog.holds(one)
-            else f"on the abandoned timeline {one.timeline}"
-        )
+        if one.damaged:
+            return "damaged pages"
+        return "" if catalog.holds(one) else f"on the abandoned timeline {one.timeline}"
 
     return Repository(store, stanza, [Backup(one.label, one.stop, note(one)) for one in catalog.backups], window=span)
 

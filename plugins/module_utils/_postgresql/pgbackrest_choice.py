@@ -17,6 +17,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
+SEGMENT_BYTES = 16 * 1024 * 1024
 #: A timestamp with a time zone: 2026-11-21 14:03:00+01:00, 2026-11-21T13:03:00.5Z
 _TIME = re.compile(
     r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d(?:\.\d{1,6})?))?\s*(Z|UTC|[+-]\d\d(?::?\d\d)?)?", re.IGNORECASE
@@ -313,12 +314,12 @@ def newest_wal(repositories: Iterable[Repository], system: str, timeline: int = 
     return max((one for one in segments if timeline in (0, int(one[:8], 16))), default="")
 
 
-def segment(timeline: int, lsn: str, segment_bytes: int = 16 * 1024 * 1024) -> str:
+def segment(timeline: int, lsn: str) -> str:
     """Return the name of the WAL segment that contains the byte before an LSN (the last replayed byte).
 
     PostgreSQL: XLogFileName in src/include/access/xlog_internal.h.
     """
     high, low = (int(part, 16) for part in lsn.split("/"))
-    number = (((high << 32) | low) - 1) // segment_bytes
-    per_id = 0x100000000 // segment_bytes
+    number = (((high << 32) | low) - 1) // SEGMENT_BYTES
+    per_id = 0x100000000 // SEGMENT_BYTES
     return f"{timeline:08X}{number // per_id:08X}{number % per_id:08X}"

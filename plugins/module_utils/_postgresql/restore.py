@@ -76,11 +76,6 @@ class MemberState:
     mounted: bool = False
 
 
-def dump(operation: Operation) -> dict[str, Any]:
-    """Serialize an operation to a dictionary."""
-    return asdict(operation)
-
-
 def load(data: Mapping[str, Any]) -> Operation:
     """Deserialize an operation. Raises Failed if the data is invalid."""
     try:
@@ -103,7 +98,7 @@ def read(path: Path) -> Operation | None:
 def write(path: Path, operation: Operation) -> None:
     """Write the record durably, so that it survives a power loss."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    durable.write(path, json.dumps(dump(operation)))
+    durable.write(path, json.dumps(asdict(operation)))
 
 
 def load_member_state(data: Mapping[str, Any]) -> MemberState:

@@ -8,8 +8,8 @@ from __future__ import annotations
 import os
 import shutil
 import time
-from collections.abc import Mapping
-from contextlib import closing
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
@@ -17,7 +17,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import host_lock, member
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
 from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock, lock_client
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
 from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
@@ -174,8 +174,7 @@ def recover(params: Mapping[str, Any]) -> rules.Operation:
     """Restore this member and recover it to the target, where it stays paused."""
     instance = recovery_instance(params)
     requested = rules.load(params["operation"])
-    operation = rules.resume(rules.read(RECORD) or requested, requested.target)
-    rules.write(RECORD, operation)
+    operation = save(rules.resume(rules.read(RECORD) or requested, requested.target))
     if operation.phase == rules.FETCH:
         stop_member(params)
         data, preserved = Path(params["data_dir"]), preserved_data_dir(params)
@@ -183,16 +182,14 @@ def recover(params: Mapping[str, Any]) -> rules.Operation:
             with as_owner(data.parent):
                 data.rename(preserved)
         duration = server.fetch(instance, operation.target, operation.backup, params["timeout"])
-        operation = operation.after(rules.RECOVER, fetch=duration)
-        rules.write(RECORD, operation)
+        operation = save(operation.after(rules.RECOVER, fetch=duration))
     if operation.phase in (rules.RECOVER, rules.REACHED):
         started = time.monotonic()
         server.start(instance, params["parameters"])
         reached = wait_for_target(params, operation)
         if operation.phase == rules.RECOVER:
             operation = operation.after(rules.REACHED, recover=time.monotonic() - started)
-            operation = replace(operation, reached=asdict(reached))
-            rules.write(RECORD, operation)
+            operation = save(replace(operation, reached=asdict(reached)))
     return operation
 
 
@@ -230,6 +227,17 @@ def set_passwords(session: Any, passwords: Mapping[str, str], replication: str) 
             driver.query(session, f"CREATE ROLE {role} REPLICATION")
         if row is None or not row[1] or not scram.matches(row[0], password):
             driver.query(session, f"ALTER ROLE {role} LOGIN PASSWORD %s", [str(scram.make(password))])
+
+
+@contextmanager
+def cluster_lock(params: Mapping[str, Any]) -> Iterator[None]:
+    """Hold the cluster lock, which this run keeps until it is released."""
+    lock = create_lock(params["guard"])
+    lock.join()
+    try:
+        yield
+    finally:
+        lock.leave()
 
 
 def save(operation: rules.Operation) -> rules.Operation:

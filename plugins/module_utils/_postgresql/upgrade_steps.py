@@ -23,6 +23,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.journal im
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
+    backup,
     driver,
     installation,
     pg_upgrade,
@@ -36,7 +37,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.rest
 
 SERVICE = "postgresql"
 RECORD = Path("/var/lib/holdfast/postgresql-upgrade.json")
-BACKUP_SCRIPT = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
 BACKUP_UNITS = "holdfast-postgresql-backup@*.service"
 SPOOL = Path("/var/spool/pgbackrest/archive")
 #: Seconds to wait for a server to start or for a leader election.
@@ -146,7 +146,7 @@ def switch(params: Params, operation: rules.Operation) -> None:
             _move(new.staging, new.data)
         _move(old.data, old.kept)
         if params["stores"]:  # a store that is down now must accept the new cluster later, from any leader
-            run([BACKUP_SCRIPT, "give-up", operation.old_system], user="postgres")
+            run([backup.SCRIPT, "give-up", operation.old_system], user="postgres")
     remove(new.work)
     # pgBackRest acknowledges archived WAL by file name, and the two clusters use the same names.
     remove(SPOOL / params["stanza"])
