@@ -2,7 +2,7 @@
 # Package names, paths and units on the supported distributions.
 # pgAudit is always installed: when a site enables it, Patroni restarts all members, including those that --limit excludes.
 __postgresql_packages: >-
-  {{ __postgresql_server_packages + ['patroni', 'python3-etcd', 'pgbouncer', 'haproxy'] + (__postgresql_exporters if __postgresql_exported else [])
+  {{ __postgresql_server_packages + ['patroni', 'python3-etcd', 'pgbouncer', 'haproxy'] + __postgresql_exporters.keys() | list
   + postgresql_packages | holdfast.platform.listed }}
 __postgresql_server_packages: >-
   {{ ['postgresql-' ~ postgresql_version, 'postgresql-' ~ postgresql_version ~ '-pgaudit', 'python3-psycopg2', 'pgbackrest'] }}
@@ -16,15 +16,17 @@ __postgresql_data_version: {files: /var/lib/postgresql/*/holdfast/PG_VERSION, ve
 __postgresql_units: >-
   {{ ['patroni.service', 'pgbouncer.service', 'haproxy.service']
   + postgresql_backup_stores | ternary(['holdfast-postgresql-backup.timer'], [])
-  + (__postgresql_exporters | map('regex_replace', '$', '.service') | list if __postgresql_exported else []) }}
+  + __postgresql_exporters.values() | list }}
 __postgresql_package_units: >-
-  {{ dict(__postgresql_packages | zip(['patroni.service'] * (__postgresql_packages | length))) | combine({'pgbouncer': 'pgbouncer.service',
-  'haproxy': 'haproxy.service', 'pgbackrest': 'holdfast-postgresql-backup.timer'},
-  dict(__postgresql_exporters | zip(__postgresql_exporters | map('regex_replace', '$', '.service'))) if __postgresql_exported else {}) }}
+  {{ dict(__postgresql_packages | product(['patroni.service']))
+  | combine({'pgbouncer': 'pgbouncer.service', 'haproxy': 'haproxy.service', 'pgbackrest': 'holdfast-postgresql-backup.timer'}, __postgresql_exporters) }}
 
 # The exporters use peer authentication on the socket. Only HAProxy can reach them, and it requires a client certificate from Prometheus.
 __postgresql_exported: "{{ lookup('holdfast.platform.sources', 'postgresql', 'haproxy') | length > 0 }}"
-__postgresql_exporters: [prometheus-postgres-exporter, prometheus-pgbouncer-exporter]
+# The packages of the exporters that run, with their units.
+__postgresql_exporters: >-
+  {{ {'prometheus-postgres-exporter': 'prometheus-postgres-exporter.service', 'prometheus-pgbouncer-exporter': 'prometheus-pgbouncer-exporter.service'}
+     if __postgresql_exported else {} }}
 
 # Patroni manages the only cluster on the host, so the package must not create its default cluster.
 __postgresql_before_packages:
@@ -197,18 +199,18 @@ __postgresql_accounts: >-
 
 # Backup files: secrets readable only by postgres, and a separate configuration for each backup store.
 __postgresql_backup_files: >-
-  {{ __postgresql_backup_settings
-  | combine(dict(postgresql_backup_stores | map(attribute='name') | map('regex_replace', '^', '/etc/pgbackrest/stores/') | map('regex_replace', '$', '.conf')
-                 | product([__postgresql_backup_file | combine({'template': '_pgbackrest.conf.j2'})]))) }}
-__postgresql_backup_file: {owner: postgres, group: postgres, mode: "0600", when: "{{ postgresql_backup_stores | length > 0 }}"}
-__postgresql_backup_settings:
-  /etc/pgbackrest/pgbackrest.conf: "{{ __postgresql_backup_file | combine({'template': '_pgbackrest.conf.j2'}) }}"
-  /etc/pgbackrest/id_ed25519: "{{ __postgresql_backup_file }}"
-  /etc/pgbackrest/known_hosts: "{{ __postgresql_backup_file }}"
-  /etc/holdfast/postgresql/backup.json: "{{ __postgresql_backup_file | combine({'mode': '0644'}) }}"
-  /etc/systemd/system/holdfast-postgresql-backup@.service: "{{ __postgresql_backup_file | combine(__postgresql_backup_unit) }}"
-  /etc/systemd/system/holdfast-postgresql-backup.timer: "{{ __postgresql_backup_file | combine(__postgresql_backup_unit) }}"
-__postgresql_backup_unit: {owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart}
+  {{ __postgresql_backup_access | combine(__postgresql_backup_schedule,
+     dict(postgresql_backup_stores | map(attribute='name') | map('regex_replace', '^', '/etc/pgbackrest/stores/') | map('regex_replace', '$', '.conf')
+          | product([__postgresql_backup_access['/etc/pgbackrest/pgbackrest.conf']]))) }}
+__postgresql_backup_access:
+  /etc/pgbackrest/id_ed25519: &backup_file {owner: postgres, group: postgres, mode: "0600", when: "{{ postgresql_backup_stores | length > 0 }}"}
+  /etc/pgbackrest/known_hosts: *backup_file
+  /etc/pgbackrest/pgbackrest.conf: {<<: *backup_file, template: _pgbackrest.conf.j2}
+__postgresql_backup_schedule:
+  /etc/holdfast/postgresql/backup.json: {<<: *backup_file, mode: "0644"}
+  /etc/systemd/system/holdfast-postgresql-backup@.service: &backup_unit
+    {<<: *backup_file, owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart}
+  /etc/systemd/system/holdfast-postgresql-backup.timer: *backup_unit
 
 # Cluster configuration files.
 __postgresql_files:
@@ -232,11 +234,8 @@ __postgresql_files:
 
 # A drill needs only PostgreSQL, pgBackRest, access to the backup stores, and its own data directory.
 __postgresql_drill_data: "/var/lib/postgresql/{{ postgresql_version }}/drill"
-__postgresql_drill_disabled_files: "{{ dict((__postgresql_files | combine(__postgresql_backup_settings)).keys() | product([{'when': false}])) }}"
-__postgresql_drill_files:
-  /etc/pgbackrest/pgbackrest.conf: "{{ __postgresql_backup_file | combine({'template': '_pgbackrest.conf.j2'}) }}"
-  /etc/pgbackrest/id_ed25519: "{{ __postgresql_backup_file }}"
-  /etc/pgbackrest/known_hosts: "{{ __postgresql_backup_file }}"
+__postgresql_drill_disabled_files: >-
+  {{ dict((__postgresql_files | combine(__postgresql_backup_access, __postgresql_backup_schedule)).keys() | product([{'when': false}])) }}
 
 # The drill host is not in the group whose variables define the cluster's contents, so use the variables of any member.
 __postgresql_drill_member_vars: "{{ hostvars[postgresql_members | map(attribute='name') | select('in', hostvars) | first] }}"

@@ -7,6 +7,6 @@
 - name: Configure the repositories
   holdfast.platform.bundle:
     name: postgresql-drill
-    files: "{{ __postgresql_drill_disabled_files | combine(__postgresql_drill_files) }}"
+    files: "{{ __postgresql_drill_disabled_files | combine(__postgresql_backup_access) }}"
     directories:
       /var/lib/holdfast/postgresql-backup: {owner: postgres, group: postgres, mode: "0755"}
