@@ -40,7 +40,7 @@ def drill_instance(params: Mapping[str, Any]) -> server.Instance:
     """Return the drill's server instance."""
     memory = str(params["parameters"].get("shared_buffers", "128MB"))
     location = params["bin_dir"], params["data_dir"], UNIT, params["stanza"]
-    return server.Instance(*location, port=5499, archive=False, memory=memory, options=None)
+    return server.Instance(*location, port=5499, archive=False, memory=memory, connection={"passfile": "/dev/null"})
 
 
 def restore(given: Mapping[str, Any]) -> dict[str, Any]:

@@ -15,7 +15,7 @@ import shlex
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -67,7 +67,7 @@ _NOT_REACHED = "recovery ended before configured recovery target was reached"
 class Instance:
     """A recovery server instance: its binary and data directories, systemd unit and pgBackRest stanza.
 
-    options: the settings of its sessions.
+    connection: further libpq parameters for its sessions.
     """
 
     bin: str
@@ -78,7 +78,7 @@ class Instance:
     archive: bool = True
     memory: str = "128MB"
     config: str = ""
-    options: str | None = driver.OPTIONS
+    connection: Mapping[str, str] = field(default_factory=lambda: {"options": driver.OPTIONS})
 
     @property
     def sockets(self) -> str:
@@ -87,7 +87,7 @@ class Instance:
 
     def connect(self, database: str = "postgres", **login: str) -> Any:
         """Open a session as the superuser, or with the user and password in `login`."""
-        arguments = {"user": "postgres", "passfile": "/dev/null", "options": self.options, **login}
+        arguments = {"user": "postgres", **self.connection, **login}
         return driver.open_session(host=self.sockets, port=self.port, dbname=database, connect_timeout=10, **arguments)
 
     def pgbackrest(self, *arguments: str) -> list[str]:

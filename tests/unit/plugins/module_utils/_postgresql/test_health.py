@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import health
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.health import (
     ProbeResult,
     check_client,
@@ -160,6 +161,11 @@ def test_judge_cluster_uses_declared_members_and_sync_mode(
     declared: tuple[str, ...], synchronous: bool, response: dict[str, Any]
 ) -> None:
     assert check_cluster(response, declared, synchronous=synchronous) == []
+
+
+def test_judge_cluster_uses_the_lag_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(health, "MAX_LAG", 10)
+    assert check_cluster(cluster(b={"lag": 11}), NAMES, synchronous=True) == ["data-b1 lags by 11 bytes"]
 
 
 def test_settings_are_compared_in_the_units_of_the_server() -> None:
