@@ -207,9 +207,9 @@ __postgresql_backup_access:
   /etc/pgbackrest/known_hosts: *backup_file
   /etc/pgbackrest/pgbackrest.conf: {<<: *backup_file, template: _pgbackrest.conf.j2}
 __postgresql_backup_schedule:
-  /etc/holdfast/postgresql/backup.json: {<<: *backup_file, mode: "0644"}
+  /etc/holdfast/postgresql/backup.json: {owner: postgres, group: postgres, mode: "0644", when: "{{ postgresql_backup_stores | length > 0 }}"}
   /etc/systemd/system/holdfast-postgresql-backup@.service: &backup_unit
-    {<<: *backup_file, owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart}
+    {owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart, when: "{{ postgresql_backup_stores | length > 0 }}"}
   /etc/systemd/system/holdfast-postgresql-backup.timer: *backup_unit
 
 # Cluster configuration files.
