@@ -122,8 +122,13 @@ def uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
         for call, name, colon in re.findall(r"(\|\s*|\(\s*['\"])?holdfast\.platform\.(\w+)(:?)", text):
             kinds = ("action", "callback", "filter", "inventory", "lookup", "modules")
             yield from (file for kind in kinds if (file := f"plugins/{kind}/{name}.py") in files)
+            if (sidecar := f"plugins/filter/{name}.yml") in files:
+                yield sidecar
             if not call and not colon:
                 yield f"roles/{name}"
+    if path.startswith("plugins/filter/") and path.endswith(".yml"):  # a sidecar stands for the file with its filter
+        entry = f'"{Path(path).stem}": '
+        yield from (file for file in files if re.fullmatch(r"plugins/filter/\w+\.py", file) and entry in files[file])
     if path.startswith("roles/"):  # scripts that a role installs
         scripts = re.findall(r"/(_\w+/\w+\.py)", text)
         yield from (file for name in scripts if (file := f"plugins/module_utils/{name}") in files)

@@ -25,7 +25,7 @@ RELEASED = Path(__file__).with_suffix(".txt")
 def names(tree: Path) -> Iterator[str]:
     """Yield each public name, prefixed with its kind."""
     for kind in ("filter", "lookup", "modules"):
-        for path in (tree / "plugins" / kind).glob("[a-z]*.py"):
+        for path in plugins(tree / "plugins" / kind):
             name = f"{kind.removesuffix('s')} {path.stem}"
             yield name
             document = documentation(path)
@@ -52,8 +52,17 @@ def names(tree: Path) -> Iterator[str]:
         yield from keys(schema, schema.get("$defs", {}), f"key {path.stem}")
 
 
+def plugins(directory: Path) -> list[Path]:
+    """List the file that documents each plugin: its Python file, or a sidecar for filters that share one."""
+    files = sorted([*directory.glob("[a-z]*.py"), *directory.glob("[a-z]*.yml")])
+    # A link is the sidecar of a deprecated name: ansible-doc does not follow a redirect to another sidecar.
+    return [path for path in files if not path.is_symlink() and (directory.name != "filter" or documentation(path))]
+
+
 def documentation(path: Path, part: str = "documentation") -> Mapping[str, Any]:
-    """Parse a documentation string of a plugin or fragment, without importing the file."""
+    """Parse a documentation section of a plugin, sidecar or fragment, without importing the file."""
+    if path.suffix == ".yml":
+        return dict(yaml.safe_load(path.read_text(encoding="utf-8")).get(part.upper()) or {})
     for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
         if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == part.upper():
             return dict(yaml.safe_load(ast.literal_eval(node.value)) or {})

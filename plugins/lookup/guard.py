@@ -60,7 +60,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.filter.endpoints import endpoints
+from ansible_collections.holdfast.platform.plugins.filter.network import endpoints
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader

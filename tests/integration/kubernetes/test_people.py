@@ -21,7 +21,7 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.utils import decode_dss_signature
 
-from ansible_collections.holdfast.platform.plugins.filter.kubeconfig import kubeconfig
+from ansible_collections.holdfast.platform.plugins.filter.kubernetes import kubeconfig
 from tests.integration.kubernetes.conftest import Authority, Cluster, pem
 from tests.roles import evaluate_in_role, site
 from tests.waiting import eventually

@@ -330,7 +330,7 @@ def _commented(text: str, name: str) -> bool:
 
 def documented(path: Path) -> list[str]:
     """Check that a public plugin documents its author, version, examples and return values."""
-    texts = _constants(path)
+    texts = _sidecar(path) if path.suffix == ".yml" else _constants(path)
     kind = path.parent.name
     expected = ["DOCUMENTATION", "EXAMPLES"] + (["RETURN"] if kind in ("modules", "filter", "lookup", "test") else [])
     violations = [f"{path}: no {name}" for name in expected if not texts.get(name)]
@@ -343,6 +343,10 @@ def documented(path: Path) -> list[str]:
         fragments = set(documentation.get("extends_documentation_fragment", ())) - {"holdfast.platform.internal"}
         violations += [f"{path}: attributes have no {key}" for key in missing if not fragments]
     return violations
+
+
+def _sidecar(path: Path) -> dict[str, str]:
+    return {name: yaml.safe_dump(section) for name, section in load(path).items() if section}
 
 
 def _constants(path: Path) -> dict[str, str]:

@@ -21,6 +21,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services import
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import plays as services_plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
 from tests import changed
+from tests.names import plugins
 from tests.unit.conventions import rules
 
 ROOT = Path(__file__).parents[3]
@@ -48,8 +49,8 @@ PLUGINS = [
     if path.parent.parent == ROOT / "plugins"
     and path.suffix == ".py"
     and not path.name.startswith("_")
-    and path.parent.name in ("modules", "filter", "lookup", "test", "inventory", "callback")
-]
+    and path.parent.name in ("modules", "lookup", "test", "inventory", "callback")
+] + plugins(ROOT / "plugins/filter")
 
 
 def name(path: Path) -> str:
@@ -405,6 +406,13 @@ def test_plugin_documentation_rule_reports_missing_sections(
     path.write_text(text, encoding="utf-8")
     violations = rules.documented(path)
     assert violations == [] if violation is None else any(violation in line for line in violations), violations
+
+
+def test_plugin_documentation_rule_reads_sidecars(tmp_path: Path) -> None:
+    path = tmp_path / "filter/x.yml"
+    path.parent.mkdir()
+    path.write_text("DOCUMENTATION: {short_description: x, author: y}\nEXAMPLES: z\nRETURN:\n", encoding="utf-8")
+    assert rules.documented(path) == [f"{path}: no RETURN", f"{path}: DOCUMENTATION has no version_added"]
 
 
 @pytest.mark.parametrize(

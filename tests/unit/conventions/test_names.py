@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from functools import reduce
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +17,7 @@ import yaml
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat import deprecated_names as deprecated
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import module_arguments, rename_keys
-from tests.names import RELEASED, ROOT, documentation, names, options
+from tests.names import RELEASED, ROOT, documentation, names, options, plugins
 
 ADVICE = """users write these names. Keep them working through _compat/deprecated_names.py, or give a role variable
 a default that reads the old one (`role_new: "{{ role_old | default(5) }}"`)"""
@@ -114,10 +115,23 @@ def test_plugins_are_listed_as_public_or_marked_as_internal(kind: str, directory
     (row,) = re.findall(rf"(?m)^\| {kind} \|(.*)", Path(ROOT, "docs/architecture.md").read_text(encoding="utf-8"))
     unmarked = {
         path.stem
-        for path in (ROOT / "plugins" / directory).glob("[a-z]*.py")
+        for path in plugins(ROOT / "plugins" / directory)
         if "holdfast.platform.internal" not in documentation(path).get("extends_documentation_fragment", ())
     }
     assert unmarked == set(re.findall(r"\w+", row))
+
+
+def test_each_filter_is_registered_once_and_documented_under_its_name() -> None:
+    directory, package = ROOT / "plugins/filter", "ansible_collections.holdfast.platform.plugins.filter"
+    modules = [import_module(f"{package}.{path.stem}") for path in directory.glob("*.py")]
+    registered = sorted(name for module in modules for name in module.FilterModule().filters())
+    documented = [(path.stem, documentation(path)["name"]) for path in plugins(directory)]
+    assert sorted(documented) == [(name, name) for name in registered]
+
+
+def test_deprecated_filter_names_link_to_the_current_sidecar() -> None:
+    for old in ROUTING["filter"]:
+        assert (ROOT / f"plugins/filter/{old}.yml").readlink() == Path(f"{redirected('filter', old)}.yml")
 
 
 def test_option_alias_preserves_the_old_name_and_its_suboptions() -> None:

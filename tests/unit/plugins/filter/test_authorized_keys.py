@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.authorized_keys import FilterModule, authorized_keys
+from ansible_collections.holdfast.platform.plugins.filter.keys import FilterModule, authorized_keys
 
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ1"
 
@@ -101,4 +101,4 @@ def test_invalid_user_name_is_rejected(name: Any) -> None:
 
 
 def test_filter_is_registered() -> None:
-    assert FilterModule().filters() == {"authorized_keys": authorized_keys}
+    assert FilterModule().filters()["authorized_keys"] is authorized_keys

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.backup_files import FilterModule
+from ansible_collections.holdfast.platform.plugins.filter.backup import FilterModule
 from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
 
 STORE = {

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.filter.bootstrap_host import FilterModule
+from ansible_collections.holdfast.platform.plugins.filter.kubernetes import FilterModule
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.by_family import FilterModule, by_family
+from ansible_collections.holdfast.platform.plugins.filter.network import FilterModule, by_family
 
 
 @pytest.mark.parametrize(
@@ -37,4 +37,4 @@ def test_source_that_is_not_an_address_or_network_is_rejected(source: Any) -> No
 
 
 def test_filter_is_registered() -> None:
-    assert FilterModule().filters() == {"by_family": by_family}
+    assert FilterModule().filters()["by_family"] is by_family

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.elasticsearch_objects import elasticsearch_objects
+from ansible_collections.holdfast.platform.plugins.filter.objects import elasticsearch_objects
 
 POLICY = {"policy": {"phases": {"delete": {"min_age": "30d", "actions": {"delete": {}}}}}}
 PIPELINE = {"processors": [{"set": {"field": "seen", "value": "{{_ingest.timestamp}}"}}]}

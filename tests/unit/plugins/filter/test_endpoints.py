@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.endpoints import FilterModule, endpoints
+from ansible_collections.holdfast.platform.plugins.filter.network import FilterModule, endpoints
 
 
 @pytest.mark.parametrize(
@@ -46,4 +46,4 @@ def test_host_without_a_valid_address_is_rejected(host: Any, fragment: str) -> N
 
 
 def test_filter_is_registered() -> None:
-    assert FilterModule().filters() == {"endpoints": endpoints}
+    assert FilterModule().filters()["endpoints"] is endpoints

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.kong_conf import kong_conf
+from ansible_collections.holdfast.platform.plugins.filter.config_files import kong_conf
 
 
 @pytest.mark.parametrize(

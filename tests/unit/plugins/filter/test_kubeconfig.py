@@ -14,7 +14,7 @@ from ansible.errors import AnsibleFilterError
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from ansible_collections.holdfast.platform.plugins.filter.kubeconfig import kubeconfig
+from ansible_collections.holdfast.platform.plugins.filter.kubernetes import kubeconfig
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
 
 SERVERS = {"control-a1": "https://10.0.1.11:6443", "control-b1": "https://10.0.2.11:6443"}

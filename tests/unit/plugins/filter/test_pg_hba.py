@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.pg_hba import FilterModule
+from ansible_collections.holdfast.platform.plugins.filter.config_files import FilterModule
 
 pg_hba = FilterModule().filters()["pg_hba"]
 

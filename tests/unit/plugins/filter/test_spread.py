@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.spread import spread
+from ansible_collections.holdfast.platform.plugins.filter.network import spread
 
 
 def hosts(*names: str) -> list[dict[str, Any]]:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.unreserved import unreserved
+from ansible_collections.holdfast.platform.plugins.filter.variables import unreserved
 
 RESERVED = {"port": 0, "ssl": "on", "masterauth": "hunter2"}
 

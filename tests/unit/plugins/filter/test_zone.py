@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.zone import zone
+from ansible_collections.holdfast.platform.plugins.filter.network import zone
 
 ZONES = {"a": {"data": "10.0.1.0/25", "app": "10.0.1.128/25"}, "b": "10.0.2.0/24", "v6": "fd00::/64"}
 

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.rabbitmq_conf import rabbitmq_conf
-from ansible_collections.holdfast.platform.plugins.filter.rabbitmq_problem import rabbitmq_problem
+from ansible_collections.holdfast.platform.plugins.filter.config_files import rabbitmq_conf
+from ansible_collections.holdfast.platform.plugins.filter.objects import rabbitmq_problem
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.filter.dashboard_page import dashboard_page
+from ansible_collections.holdfast.platform.plugins.filter.monitoring import dashboard_page
 from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards import page, panels
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from tests.browser import inspect_page

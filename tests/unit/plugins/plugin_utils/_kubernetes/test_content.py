@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.kubernetes_content import FilterModule
+from ansible_collections.holdfast.platform.plugins.filter.kubernetes import FilterModule
 
 HOSTS = [
     {"name": "app-a1", "address": "10.0.1.21", "zone": "a", "fqdn": "app-a1.example.org"},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.filter.alertmanager_problems import alertmanager_problems
+from ansible_collections.holdfast.platform.plugins.filter.monitoring import alertmanager_problems
 
 
 def test_undefined_receivers_and_time_intervals_are_reported() -> None:

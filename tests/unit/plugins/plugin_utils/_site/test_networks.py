@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.filter.by_family import by_family
+from ansible_collections.holdfast.platform.plugins.filter.network import by_family
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, model, networks
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.filter.typed import typed
+from ansible_collections.holdfast.platform.plugins.filter.variables import typed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError

@@ -1,0 +1,121 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Filters that validate the Elasticsearch and RabbitMQ objects that an inventory and its files declare."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from pathlib import PurePath
+from typing import Any
+
+from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import LOGIN_KEYS
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.filter_errors import filter_errors
+
+#: By kind, the key that every request body has, and its type.
+_REQUIRED: Mapping[str, tuple[str, type | tuple[type, ...]]] = {
+    "lifecycles": ("policy", Mapping),
+    "pipelines": ("processors", list),
+    "component_templates": ("template", Mapping),
+    "index_templates": ("index_patterns", (list, str)),
+}
+
+
+def _is_body(kind: str, content: Any) -> bool:
+    key, expected = _REQUIRED[kind]
+    return isinstance(content, Mapping) and isinstance(content.get(key), expected)
+
+
+def _parse_file(kind: str, file: str, content: Any) -> dict[str, Any]:
+    """Return the objects of one file, without the fields that Elasticsearch adds and refuses as input."""
+    try:
+        bodies = {PurePath(file).stem: content} if _is_body(kind, content) else plan.KINDS[kind].read(content)
+    except (AttributeError, LookupError, TypeError):
+        bodies = {}
+    if not bodies or not all(_is_body(kind, body) for body in bodies.values()):
+        raise Failed(
+            f"{file}: no {plan.KINDS[kind].words} found; expected a request body with `{_REQUIRED[kind][0]}`, or the "
+            f"response of GET {plan.KINDS[kind].place}/<name>"
+        )
+    return {
+        name: {key: value for key, value in body.items() if key not in plan.GENERATED_FIELDS}
+        for name, body in bodies.items()
+    }
+
+
+def _check_repository(name: str, body: Any) -> None:
+    location = f"elasticsearch_repositories.{name}"
+    if not isinstance(body, Mapping) or not body.get("type"):
+        raise Failed(
+            f"{location}: needs `type` and `settings`, like {{type: fs, settings: {{location: /srv/snapshots}}}}"
+        )
+    if unknown := sorted(map(str, set(body) - {"type", "settings", "uuid", "verify"})):
+        raise Failed(f"{location}.{unknown[0]}: unknown key; the options of a repository belong under `settings`")
+    settings = body.get("settings", {})
+    if not isinstance(settings, Mapping):
+        raise Failed(f"{location}.settings: must be a mapping")
+    if body["type"] == "fs" and not (isinstance(settings.get("location"), str) and settings["location"]):
+        raise Failed(f"{location}.settings.location: a repository of type fs needs the path of a shared directory")
+
+
+def _merged(declared: Mapping[str, Any], kind: str, documents: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    merged, sources = dict(declared), dict.fromkeys(declared, f"elasticsearch_{kind}")
+    for document in documents:
+        for name, body in _parse_file(kind, document["file"], document["content"]).items():
+            if name in merged:
+                raise Failed(
+                    f"{document['file']}: {plan.display_name((kind, name))} is also declared in {sources[name]}"
+                )
+            merged[name], sources[name] = body, document["file"]
+    if kind == "repositories":
+        for name, body in merged.items():
+            _check_repository(name, body)
+    return merged
+
+
+def elasticsearch_objects(
+    given: Mapping[str, Any] | None, kind: str, documents: Sequence[Mapping[str, Any]] = ()
+) -> dict[str, Any]:
+    """Return the objects by name. Raises AnsibleFilterError with the variable or file, and the cause."""
+    with filter_errors(Failed):
+        objects = plan.declared({kind: _merged(given or {}, kind, documents)})
+    return {name: body for (_, name), body in objects.items()}
+
+
+def rabbitmq_problem(
+    vhosts: Mapping[str, Any],
+    *,
+    users: Mapping[str, Any],
+    definitions: Iterable[Mapping[str, Any]],
+    plugins: Iterable[str],
+) -> str:
+    """Return the first error, or an empty string."""
+    reserved = [f"rabbitmq_vhosts.{name}" for name in vhosts if name == model.OWN_VHOST]
+    reserved += [f"rabbitmq_users.{name}" for name in users if name in model.OWN_USERS]
+    if reserved:
+        return f"{reserved[0]}: this name is reserved for the role's own use; choose another one"
+    if invalid := [plugin for plugin in plugins if not re.fullmatch(r"[a-z]\w*", plugin, re.ASCII)]:
+        return f"rabbitmq_plugins: {invalid[0]!r} is not a plugin name such as rabbitmq_shovel"
+    try:
+        model.parse_vhosts(vhosts)
+        model.parse_users(
+            {**{key: value for key, value in user.items() if key not in LOGIN_KEYS}, "name": name}
+            for name, user in users.items()
+            if isinstance(user, Mapping)
+        )
+        export.parse_exports(definitions)
+    except Failed as error:
+        return str(error)
+    return ""
+
+
+class FilterModule:
+    """Ansible filter plugin."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Return the filters by name."""
+        return {"elasticsearch_objects": elasticsearch_objects, "rabbitmq_problem": rabbitmq_problem}
