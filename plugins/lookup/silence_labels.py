@@ -44,15 +44,12 @@ _raw:
 
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring import silences
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, metrics
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, nearest
 
 CUSTOM_VARIABLES = (
     "prometheus_jobs",
@@ -63,38 +60,39 @@ CUSTOM_VARIABLES = (
 )
 
 
-def _check(labels: dict[str, list[str]], inventory: Inventory) -> None:
-    """Raise InvalidError, or warn, if a label value is not part of the site."""
-    services = catalogue.load(check=False)
-    hosts, placed = inventory.hosts("site", services), services.site_services(inventory.groups_with_hosts())
-    rules = [rule for group in metrics.rules(placed) for rule in group.get("rules") or ()]
-    service_labels = {str((rule.get("labels") or {}).get("service", "")) for rule in rules}
-    # The service label of an alert about a secret is the secret's owner.
-    service_labels |= {"pki", *inventory.setting("site_secrets", {})}
-    known = {
-        "host": {host["name"] for host in hosts},
-        "zone": {host["zone"] for host in hosts},
-        "service": {service.name for service in placed}
-        | {name for name in service_labels if name and "{{" not in name},
-    }
-    problems = silences.unknown(labels, known)
-    servers = [inventory.variables_of(host["name"]) for host in inventory.hosts("prometheus", services)]
-    if problems and not any(server.get(name) for server in servers for name in CUSTOM_VARIABLES):
-        raise InvalidError(problems)
-    for problem in problems:
-        Display().warning(f"{problem}. The silence only matches alerts of your own jobs and rules")
-
-
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.silence_labels', labels)`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
+    def find(self, terms: list[Any]) -> list[Any]:
         """Return the labels as a single item."""
-        self.set_options(var_options=variables, direct=kwargs)
         labels = {name: list(map(str, listed(value))) for name, value in terms[0].items() if listed(value)}
-        try:
-            if self.get_option("check"):
-                _check(labels, Inventory(variables or {}, self._templar))
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from None
+        if self.get_option("check"):
+            self._check(labels)
         return [labels]
+
+    def _check(self, labels: dict[str, list[str]]) -> None:
+        """Raise InvalidError, or warn, if a label value is not part of the site."""
+        hosts, placed = self.hosts("site"), self.site_services()
+        rules = [rule for group in metrics.rules(placed) for rule in group.get("rules") or ()]
+        service_labels = {str((rule.get("labels") or {}).get("service", "")) for rule in rules}
+        # The service label of an alert about a secret is the secret's owner.
+        service_labels |= {"pki", *self.inventory.setting("site_secrets", {})}
+        known = {
+            "host": {host["name"] for host in hosts},
+            "zone": {host["zone"] for host in hosts},
+            "service": {service.name for service in placed}
+            | {name for name in service_labels if name and "{{" not in name},
+        }
+        problems = [
+            Problem(
+                "the command line", f"silence_{label}", value, f"the site has no such {label}", nearest(value, names)
+            )
+            for label, names in known.items()
+            for value in labels.get(label, ())
+            if value not in names
+        ]
+        servers = [self.inventory.variables_of(host["name"]) for host in self.hosts("prometheus")]
+        if problems and not any(server.get(name) for server in servers for name in CUSTOM_VARIABLES):
+            raise InvalidError(problems)
+        for problem in problems:
+            Display().warning(f"{problem}. The silence only matches alerts of your own jobs and rules")
