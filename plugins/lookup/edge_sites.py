@@ -65,7 +65,7 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings, resolve_sites
+from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import resolve_sites
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
@@ -74,10 +74,6 @@ class LookupModule(SiteLookup):
 
     def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return a one-item list with the sites and their upstreams."""
-        settings = Settings(
-            headers=self.get_option("headers") or {},
-            directives=self.get_option("directives"),
-            trusted_proxies=self.get_option("trusted_proxies"),
-            resolver=Resolver.parse(self.get_option("resolver")),
-        )
-        return [resolve_sites(terms[0], SiteContext.from_inventory(self.inventory), settings)]
+        settings = {name: self.get_option(name) for name in ("headers", "directives", "trusted_proxies")}
+        resolver = Resolver.parse(self.get_option("resolver"))
+        return [resolve_sites(terms[0], SiteContext.from_inventory(self.inventory), resolver, settings)]

@@ -19,8 +19,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 
 #: Dashboard files, next to the descriptor.
 FILES = ("meta/dashboard.yml", "meta/dashboard.yaml")
-#: Placeholder in queries for the selected zones, in Grafana's variable syntax.
-ZONE = "$zone"
 
 
 def dashboards(services: Iterable[Service]) -> list[dict[str, Any]]:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import backends as behind
@@ -50,29 +49,21 @@ _QUANTITIES: Mapping[str, Mapping[str, Any]] = {
 }
 
 
-@dataclass(frozen=True)
-class Settings:
-    """The variables `nginx_headers`, `nginx_directives` and `nginx_trusted_proxies`, and the host's resolver."""
-
-    headers: Mapping[str, Any] = field(default_factory=dict)
-    directives: Any = ""
-    trusted_proxies: Any = ()
-    resolver: Resolver = field(default_factory=Resolver)
-
-
 def resolve_sites(
-    declared: Mapping[str, Any], context: SiteContext, settings: Settings | None = None
+    declared: Mapping[str, Any], context: SiteContext, resolver: Resolver, settings: Mapping[str, Any]
 ) -> dict[str, Any]:
     """Return the data for the nginx.conf template. The `edge_sites` lookup documents the keys.
 
+    resolver: the host's resolver. settings: the variables `nginx_headers`, `nginx_directives` and
+    `nginx_trusted_proxies`, without their prefix.
+
     :raises InvalidError: the sites or settings are invalid.
     """
-    settings = settings or Settings()
     declared = {str(name): _normalize(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
     if problems := schema_problems(declared, "edge", VARIABLE):
         raise InvalidError(problems)
     inherited = {
-        "headers": nginx.parse_headers(settings.headers, "nginx_headers"),
+        "headers": nginx.parse_headers(settings["headers"] or {}, "nginx_headers"),
         "request_headers": nginx.parse_headers(REQUEST_HEADERS, ""),
     }
     upstreams: dict[str, dict[str, Any]] = {}
@@ -88,7 +79,7 @@ def resolve_sites(
                 upstreams[upstream] = servers
             elif "to" in spec:
                 upstream = f"{name}-{len(paths)}"
-                upstreams[upstream] = _servers(spec, key, settings.resolver)
+                upstreams[upstream] = _servers(spec, key, resolver)
             paths.append({**_location(path, spec, key), **_block(spec, key, site_headers)[0], "upstream": upstream})
         names = site.get("names") or [f"{name}.{context.domain}" if context.domain else name]
         sites.append({"name": name, "names": names, "own": "certificate" in site, "paths": paths, **block})
@@ -99,9 +90,9 @@ def resolve_sites(
         "sites": sites,
         "upstreams": upstreams,
         **{kind: list(item.values()) for kind, item in inherited.items()},
-        "directives": nginx.parse_directives(settings.directives, "nginx_directives"),
-        "trusted_proxies": behind.parse_networks(settings.trusted_proxies, "nginx_trusted_proxies"),
-        "resolvers": list(settings.resolver.servers),
+        "directives": nginx.parse_directives(settings["directives"], "nginx_directives"),
+        "trusted_proxies": behind.parse_networks(settings["trusted_proxies"], "nginx_trusted_proxies"),
+        "resolvers": list(resolver.servers),
         "dns_names": [name for item in upstreams.values() if (name := dns_name(item["servers"]))],
         "secret": any(re.search("auth|key|pass|secret|token", name.lower()) for name in request_header_names),
     }

@@ -72,5 +72,5 @@ def test_panels_filter_by_zone_except_backup_age() -> None:
     shown = [
         panel for dashboard in panels.dashboards(catalogue.load().services.values()) for panel in dashboard["panels"]
     ]
-    unfiltered = {panel["title"] for panel in shown if f'zone=~"{panels.ZONE}"' not in panel["query"]}
+    unfiltered = {panel["title"] for panel in shown if 'zone=~"$zone"' not in panel["query"]}
     assert unfiltered == {"Age of the latest backup", "Backups: Age of the latest backup"}

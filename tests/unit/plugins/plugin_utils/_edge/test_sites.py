@@ -11,7 +11,6 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import Settings
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import resolve_sites as resolved
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
@@ -19,13 +18,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems i
 HOSTS = [{"name": "a1", "address": "10.0.1.1"}, {"name": "b1", "address": "10.0.2.1"}]
 
 
-def resolve_sites(sites: dict[str, Any], **settings: Any) -> dict[str, Any]:
+def resolve_sites(sites: dict[str, Any], resolver: Resolver | None = None, **settings: Any) -> dict[str, Any]:
     def hosts(service: str) -> list[dict[str, str]]:
         return [] if service == "redis" else HOSTS
 
-    return resolved(
-        sites, SiteContext(catalogue.load(), hosts, {"prometheus": {"web": 9999}}, "example.org"), Settings(**settings)
-    )
+    context = SiteContext(catalogue.load(), hosts, {"prometheus": {"web": 9999}}, "example.org")
+    defaults = {"headers": {}, "directives": "", "trusted_proxies": []}
+    return resolved(sites, context, resolver or Resolver(), defaults | settings)
 
 
 def test_site_service_resolves_to_an_https_upstream_of_its_hosts() -> None:
