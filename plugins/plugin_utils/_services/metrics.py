@@ -5,12 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from itertools import chain
+from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qs
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.rules import Group, groups
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+
+Group = Mapping[str, Any]
 
 #: Rule files, next to the descriptor.
 RULES = ("meta/alerts.yml", "meta/alerts.yaml")
@@ -50,9 +55,30 @@ def jobs(
 
 
 def rules(services: Iterable[Service]) -> list[Group]:
-    """Return the rule groups that the services define.
+    """Return the rule groups that the services define, from all documents of their rule files.
 
-    :raises InvalidError: a file is not a rule file.
+    :raises InvalidError: a file contains neither rule groups nor PrometheusRule objects.
     """
     files = [service.directory / name for service in services for name in RULES]
-    return [group for file in files if file.is_file() for group in groups(file)]
+    groups: list[Group] = []
+    for file in filter(Path.is_file, files):
+        for document in documents.parse(file):
+            groups += chain.from_iterable(group_lists(document, str(file)))
+    return groups
+
+
+def group_lists(document: Any, file: str) -> Iterator[list[Group]]:
+    """Yield the groups of a rule file, of a PrometheusRule, or of each item of a Kubernetes list."""
+    kind = document.get("kind") if isinstance(document, dict) else None
+    if kind in ("List", "PrometheusRuleList"):
+        for item in document.get("items") or ():
+            yield from group_lists(item, file)
+        return
+    holder = document.get("spec") if kind == "PrometheusRule" else document
+    if not isinstance(holder, dict) or "groups" not in holder:
+        fix = "provide a Prometheus rule file or a PrometheusRule object"
+        raise InvalidError([Problem(file, "groups", None, "missing", fix)])
+    group_list = holder["groups"] or []
+    if not isinstance(group_list, list) or not all(isinstance(group, dict) and "name" in group for group in group_list):
+        raise InvalidError([Problem(file, "groups", None, "not a list of groups", "give each group a name and rules")])
+    yield group_list

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The core names no service. import-linter checks that it imports none."""
+"""The core names no service, and the shared controller code only a few. import-linter checks that they import none."""
 
 from __future__ import annotations
 
@@ -13,11 +13,23 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[3]
-PACKAGES = {path.parent.name: path.parent for path in ROOT.glob("plugins/module_utils/*/__init__.py")}
+PACKAGES = {f"{path.parents[1].name}/{path.parent.name}" for path in ROOT.glob("plugins/*_utils/*/__init__.py")}
 CONTRACTS = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["tool"]["importlinter"]["contracts"]
-CORE = {name.split(".")[5] for contract in CONTRACTS for name in contract.get("source_modules", ())}
-#: `logs` is also an ordinary word.
-SERVICES = ({name[1:] for name in PACKAGES.keys() - CORE} - {"logs"}) | {"patroni", "pgbackrest"}
+SHARED = PACKAGES & {
+    "/".join(name.split(".")[4:6]) for contract in CONTRACTS for name in contract.get("source_modules", ())
+}
+#: These packages are named after ordinary words.
+ORDINARY = {"dashboards", "edge", "logs", "monitoring"}
+SERVICES = ({name.partition("/_")[2] for name in PACKAGES - SHARED} - ORDINARY) | {"patroni", "pgbackrest"}
+#: The services that shared controller code may name.
+EXEMPT = {
+    "plugin_utils/_assess": {"kubernetes"},  # findings about existing nodes and CoreDNS
+    "plugin_utils/_compat": SERVICES,  # released names
+    "plugin_utils/_pki": {"kubernetes"},  # kubeconfigs
+    "plugin_utils/_secrets": {"etcd", "kubernetes"},  # in messages
+    "plugin_utils/_services": {"prometheus"},  # the format of meta/alerts.yml
+    "plugin_utils/_site": {"kong", "rabbitmq"},  # hints about misplaced exports
+}
 
 
 def named_services(source: str) -> set[str]:
@@ -29,9 +41,10 @@ def named_services(source: str) -> set[str]:
     return SERVICES & set(re.findall(r"[a-z]+", re.sub(r"(?<=[a-z])(?=[A-Z])", " ", ast.unparse(tree)).lower()))
 
 
-@pytest.mark.parametrize("package", sorted(CORE & PACKAGES.keys()))
-def test_core_names_no_service(package: str) -> None:
-    named = {path.name: named_services(path.read_text(encoding="utf-8")) for path in PACKAGES[package].glob("*.py")}
+@pytest.mark.parametrize("package", sorted(SHARED))
+def test_shared_code_names_no_service(package: str) -> None:
+    files = (ROOT / "plugins" / package).glob("*.py")
+    named = {path.name: named_services(path.read_text(encoding="utf-8")) - EXEMPT.get(package, set()) for path in files}
     assert {name: services for name, services in named.items() if services} == {}
 
 
