@@ -46,7 +46,8 @@ class ActionModule(MembersAction):
         host, step = str(self.variables["inventory_hostname"]), params["step"]
         arguments = {key: params[key] for key in ("step", "name", "entry", "healthy", "target", "timeout")}
         if step not in ("enqueue", "finish"):
-            arguments["members"] = self.guarded(self.members(host, params["services"]))
+            members = self.members(host, params["services"])
+            arguments["members"] = [{**member, "guard": self.guard(member)} for member in members]
         if step == "check":
             self._check_peers(host, params["peers"], params["survey"])
         try:

@@ -20,7 +20,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import (
     result_file,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status import request, screen, summary, unverifiable
+from ansible_collections.holdfast.platform.plugins.plugin_utils._status import screen, summary
 from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
 
 
@@ -45,7 +45,7 @@ class ActionModule(MembersAction):
         if params["operation"] == "report":
             return self._report(only, params)
         down = [host for host, item in params["survey"].items() if item["error"]]
-        skipped = unverifiable.services(self.placed(), self.carriers(), down)
+        skipped = summary.unverifiable(self.placed(), self.carriers(), down)
         return {
             "changed": False,
             "round_trips": 0,
@@ -68,7 +68,7 @@ class ActionModule(MembersAction):
         members, login_errors = self.members(host, only), {}
         for member in members if host == self.variables["inventory_hostname"] else ():
             try:
-                member.update(self.guarded([member], lock=False)[0])
+                member["guard"] = self.guard(member, lock=False)
             except AnsibleError as error:  # such as a secret that no deployment has created yet
                 login_errors[member["service"]] = f"cannot log in: {error}"
         result, error_text = self._query(members, timeout)
@@ -78,9 +78,7 @@ class ActionModule(MembersAction):
         return {
             "zone": str(self.setting(host, "zone") or ""),
             "error": error_text,
-            "expected": [
-                service_spec.name for service_spec in self.services(host, only) if request.observable(service_spec)
-            ],
+            "expected": [service.name for service in self.services(host, only) if service.observable],
             "members": reports,
             "backups": result.get("backups", []),
             "certificates": result.get("certificates", {}),

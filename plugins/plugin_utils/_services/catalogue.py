@@ -310,6 +310,11 @@ class Service:
         return self.probe or self.login
 
     @property
+    def observable(self) -> bool:
+        """Whether the descriptor defines a way to check a member."""
+        return bool(self.units or self.probe or self.leader)
+
+    @property
     def rotates(self) -> bool:
         """Whether it takes part in rotations. Without a `rotate` operation, its `main` operation applies them."""
         return "rotate" in self.operations or bool(self.secrets or self.certificates or self.reads)

@@ -1,22 +1,25 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Base class for actions that operate on a host's members."""
+"""Base class for actions that operate on a host's members, as the descriptors and the roles' guards describe them."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Container, Mapping
 from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services import plays, probes, role_variables
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Endpoint, Service, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, nearest
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status import request
+
+#: Guard keys that are slow to evaluate and that a status check does not need.
+STOP_ONLY_KEYS = ("lock", "controller", "sentinels", "zones", "cluster", "program")
 
 
 class MembersAction(ActionBase):  # type: ignore[misc]
@@ -31,7 +34,7 @@ class MembersAction(ActionBase):  # type: ignore[misc]
         _, validated = self.validate_argument_spec(dict(self.ARGUMENTS))
         self.variables: Mapping[str, Any] = task_vars or {}
         try:
-            self.catalogue = catalogue.load(check=False)
+            self.catalogue = load(check=False)
             self.inventory = Inventory(self.variables, self._templar)
             return result | self.perform(json.loads(json.dumps(validated)))
         except InvalidError as error:
@@ -52,9 +55,9 @@ class MembersAction(ActionBase):  # type: ignore[misc]
             return self.inventory.setting(name, None)
         return self.inventory.settings([host], name).get(host)
 
-    def placed(self) -> list[catalogue.Service]:
+    def placed(self) -> list[Service]:
         """Return the site's services in dependency order."""
-        return request.services_of(self.catalogue, self.inventory, self.inventory.groups_with_hosts(), ())
+        return self._services_in(self.inventory.groups_with_hosts())
 
     def selected(self, names: object, *, tags: bool = False) -> list[str]:
         """Return the services that an option selects; empty means all. tags: fall back to `--tags` without names."""
@@ -74,16 +77,55 @@ class MembersAction(ActionBase):  # type: ignore[misc]
         """Return the hosts of each service of the site."""
         return {service.name: self.inventory.host_names(service.name, self.catalogue) for service in self.placed()}
 
-    def services(self, host: str, only: Collection[str]) -> list[catalogue.Service]:
+    def services(self, host: str, only: Collection[str]) -> list[Service]:
         """Return the services of a host. only: empty for all."""
         groups = {group for group, hosts in self.variables["groups"].items() if host in hosts}
-        return request.services_of(self.catalogue, self.inventory, groups, only)
+        return [service for service in self._services_in(groups) if not only or service.name in only]
+
+    def _services_in(self, groups: Container[str]) -> list[Service]:
+        """Return the services of a host in these groups, in dependency order."""
+        site = self.inventory.groups_with_hosts()
+        carried = {
+            service.name
+            for service in self.catalogue.host_services(groups, site)
+            if not service.everywhere or service.is_in_inventory(site)
+        }
+        return [self.catalogue.services[name] for name in self.catalogue.order() if name in carried]
 
     def members(self, host: str, only: Collection[str]) -> list[dict[str, Any]]:
         """Return the module option `members` of a host, without guards."""
-        address = self.setting(host, "address") or self.setting(host, "ansible_host") or host
-        return request.members(self.catalogue, self.inventory, self.services(host, only), str(address))
+        address = str(self.setting(host, "address") or self.setting(host, "ansible_host") or host)
+        return [
+            {
+                "service": service.name,
+                "units": [f"{service.name}.service"] if service.units is None else list(service.units),
+                # An agent such as the node exporter is installed on every host only at sites that use it.
+                "optional": service.units is None or service.everywhere,
+                "probe": self._endpoint(service, service.probe, address),
+                "leader": self._endpoint(service, service.leader, address),
+            }
+            for service in self.services(host, only)
+            if service.units is None or service.observable
+        ]
 
-    def guarded(self, members: list[dict[str, Any]], *, lock: bool = True) -> list[dict[str, Any]]:
-        """Add the guards of the current host's members."""
-        return request.with_guards(members, self.catalogue, self.variables, self._templar, self._loader, lock=lock)
+    def _endpoint(self, service: Service, spec: Endpoint | None, address: str) -> dict[str, str] | None:
+        if spec is None:
+            return None
+        port = self.catalogue.port(service.name, spec.port, self.inventory.overrides())
+        pki = f"/etc/holdfast/pki/{service.name}"
+        client_cert = next((cert.name for cert in service.certificates if "client" in cert.usage), None)
+        own_ca = any(spec.port in cert.ports for cert in service.certificates)
+        return {
+            "url": f"https://{probes.host_port({'address': address}, port)}{spec.path}",
+            **({"ca": f"{pki}/ca.crt"} if own_ca else {}),
+            **({"certificate": f"{pki}/{client_cert}.crt", "key": f"{pki}/{client_cert}.key"} if client_cert else {}),
+        }
+
+    def guard(self, member: Mapping[str, Any], *, lock: bool = True) -> Any:
+        """Return the role's `__<service>_guard` for a member on the current host, or None.
+
+        Raises AnsibleError when it cannot be evaluated.
+        """
+        service, without = self.catalogue.service(member["service"]), () if lock else STOP_ONLY_KEYS
+        guard = role_variables.read(service, "guard", self.variables, self._templar, self._loader, without=without)
+        return guard or None

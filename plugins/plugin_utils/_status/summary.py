@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -169,3 +169,21 @@ def summarize(services: Iterable[Service], survey: Survey, site: Mapping[str, An
         "hosts": hosts,
         "alerts": alerts,
     }
+
+
+def unverifiable(placed: Sequence[Service], carriers: Mapping[str, Sequence[str]], down: Collection[str]) -> list[str]:
+    """Return the services that `verify` skips because their checks would only wait for hosts that are down.
+
+    These services have a member on such a host, or their checks contact such a member.
+    """
+    affected = {
+        candidate.name
+        for candidate in placed
+        if not candidate.everywhere and not set(down).isdisjoint(carriers[candidate.name])
+    }
+
+    def would_wait(service: Service) -> bool:
+        contacts = {*service.connects, *(use.of for use in service.uses), *(["backup_store"] if service.backup else [])}
+        return service.name in affected or not affected.isdisjoint(contacts) or (service.scrapes and bool(down))
+
+    return [service.name for service in placed if would_wait(service)]

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status import screen, summary, unverifiable
+from ansible_collections.holdfast.platform.plugins.plugin_utils._status import screen, summary
 from tests.surveys import FOLLOWER, LEADER, NOW, SERVICES, host, hosts_by_service
 
 UP, LOST = Report(), "lost"
@@ -182,4 +182,4 @@ def test_verify_leaves_out_what_would_wait(lost, skipped):
         "postgresql": ["db2"],
         "nginx": ["w"],
     }
-    assert unverifiable.services([SERVICES[name] for name in placed], placed, lost) == skipped
+    assert summary.unverifiable([SERVICES[name] for name in placed], placed, lost) == skipped
