@@ -8,6 +8,7 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping
 from dataclasses import asdict
+from functools import partial
 from typing import Any
 
 from ansible import context
@@ -16,14 +17,8 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss, unconfirmed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import (
-    binaries,
-    desired_state,
-    findings,
-    packages,
-    table,
-)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, site_versions
+from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import binaries, desired_state, findings, table
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
@@ -91,16 +86,16 @@ class ActionModule(ActionBase):
             return {"changed": False, "rows": [asdict(findings.unreachable(str(response.get("msg", response))))]}
         result = {"changed": False, "known": response["known"], "name": response["name"]}
         directory, file = (inventory.setting(name, "") for name in ("mirror_directory", "mirror_lock"))
-        chosen = site_versions.chooser(variables, self._templar)
-        mismatched = binaries.mismatched(services, directory, file, chosen=chosen)
+        load_lock = partial(lock.load, file, chosen=site_versions.chooser(variables, self._templar))
+        mismatched = binaries.mismatched(services, directory, load_lock)
         if "seen" not in response:
             return {**result, "rows": [asdict(row) for row in mismatched]}
         rows = findings.evaluate(site.without(response["known"]), response["seen"], started, finished)
         machine = response["seen"]["system"]["machine"]
-        rows += mismatched or binaries.missing(services, response["known"], machine, directory, file, chosen=chosen)
+        rows += mismatched or binaries.missing(services, response["known"], machine, directory, load_lock)
         result |= {"rows": [asdict(row) for row in rows], "seen": response["seen"]}
         if bootstrap:
-            result["packages"] = packages.combined_packages(
+            result["packages"] = desired_state.combined_packages(
                 services, response["seen"], variables, self._templar, self._loader
             )
         return result
@@ -122,13 +117,7 @@ class ActionModule(ActionBase):
             response = self._execute_module("holdfast.platform.assess", module_args=module, task_vars=variables)
         except AnsibleConnectionFailure:
             return {"changed": False}
-        if directories := sorted(
-            {
-                directory
-                for service_data in response.get("seen", {}).get("data", {}).values()
-                for directory in service_data
-            }
-        ):
+        if directories := sorted(set().union(*response.get("seen", {}).get("data", {}).values())):
             raise AnsibleActionFail(
                 f"nothing was changed: the data in {', '.join(directories)} belongs to a server that the site does not "
                 "manage; run `holdfast assess` for the remedy, or exclude this host with --limit"

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
@@ -15,13 +15,13 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
 
 
-def mismatched(services: Sequence[Service], directory: str, file: str, chosen: lock.Chooser | None = None) -> list[Row]:
+def mismatched(services: Sequence[Service], directory: str, load: Callable[[], lock.Lock]) -> list[Row]:
     """Report an invalid lock file or version, and the binaries of any service that do not match their pins."""
     required = sorted({program for service in services for program in service.binaries})
     if not required:
         return []
     try:
-        artifacts = lock.load(file, chosen=chosen).artifacts
+        artifacts = load().artifacts
     except InvalidError as error:
         return [_row(problem) for problem in error.problems]
     place = mirror.resolve_directory(directory)
@@ -34,18 +34,12 @@ def _row(problem: Problem) -> Row:
 
 
 def missing(
-    services: Sequence[Service],
-    known: Container[str],
-    machine: str,
-    directory: str,
-    file: str,
-    *,
-    chosen: lock.Chooser | None = None,
+    services: Sequence[Service], known: Container[str], machine: str, directory: str, load: Callable[[], lock.Lock]
 ) -> Iterator[Row]:
     """Report the binaries that the mirror lacks for a host's new services. Managed services already have theirs.
 
-    machine: the host's architecture, as its kernel reports it. directory, file: the mirror and its lock file, if they
-    are not the defaults.
+    machine: the host's architecture, as its kernel reports it. directory: the mirror, if it is not the default.
+    load: reads its lock file.
 
     :raises InvalidError: a binary is not in the lock file.
     """
@@ -59,7 +53,7 @@ def missing(
     except Failed as error:
         yield Row("in the way", str(error), stops=True)
         return
-    artifacts = lock.load(file, chosen=chosen).select(required)
+    artifacts = load().select(required)
     if unpinned := [problem for artifact in artifacts if (problem := artifact.missing_pin(architecture))]:
         yield from map(_row, unpinned)
         return

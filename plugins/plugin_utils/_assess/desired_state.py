@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from ipaddress import ip_network
 from typing import Any
 
@@ -140,13 +141,17 @@ def _ports(flow: Mapping[str, Any]) -> Iterator[int]:
 def request(
     services: Sequence[Service], files: Mapping[str, str], variables: Mapping[str, Any], templar: Any, loader: Any
 ) -> dict[str, Any]:
-    """Return the module request: {service: {data, files, requires, minimum}}. files: as in `DesiredState`."""
+    """Return the module request: {service: {data, files, requires, minimum}}. files: as in `DesiredState`.
+
+    requires: a role's host requirements, `__<service>_requires`, as the role would evaluate them, without the ports.
+    """
+    read = partial(role_variables.read, variables=variables, templar=templar, loader=loader)
     return {
         service.name: {
             "data": list(service.data),
             "files": sorted(path for path, owner in files.items() if owner == service.name),
-            "requires": _requires(service, variables, templar, loader),
-            "minimum": role_variables.read(service, "minimum", variables, templar, loader) or [],
+            "requires": dict(read(service, "requires", without=("ports", "unit")) or {}),
+            "minimum": read(service, "minimum") or [],
         }
         for service in services
     }
@@ -174,7 +179,23 @@ def peers(site: Mapping[str, str], name: str) -> list[str]:
     return list(by_network.values())
 
 
-def _requires(service: Service, variables: Mapping[str, Any], templar: Any, loader: Any) -> dict[str, Any]:
-    """Return a role's host requirements, `__<service>_requires`, as the role would evaluate them, without the ports."""
-    requirements = role_variables.read(service, "requires", variables, templar, loader, without=("ports", "unit"))
-    return dict(requirements or {})
+def combined_packages(
+    services: Sequence[Service], seen: Mapping[str, Any], variables: Mapping[str, Any], templar: Any, loader: Any
+) -> dict[str, Any]:
+    """Return `names`, `before` and `minimum` for the module `packages`.
+
+    A host can install these packages in one transaction, before the roles of its new services run.
+    They combine the roles' `__<service>_packages`, `__<service>_before_packages` and `__<service>_minimum`.
+    seen: the facts from the `assess` module. A service is left to its own role if that role may still reject the host,
+    because the role has requirements or the host has existing data for the service.
+    """
+    names: dict[str, None] = {}
+    before: dict[str, str] = {}
+    minimum: list[Any] = []
+    data = seen.get("data", {})  # covers only new services
+    for service in services:
+        if service.name in data and not data[service.name] and not role_variables.defines(service, "requires"):
+            names |= dict.fromkeys(role_variables.read(service, "packages", variables, templar, loader) or ())
+            before |= role_variables.read(service, "before_packages", variables, templar, loader) or {}
+            minimum += role_variables.read(service, "minimum", variables, templar, loader) or []
+    return {"names": list(names), "before": before, "minimum": minimum}

@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_network
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._assess.data import MAX_FILES
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.desired_state import DesiredState, Listener
+from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.desired_state import DesiredState
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import distributions
 
 #: The effects of a deployment, most severe first.
@@ -100,7 +101,11 @@ def unreachable(message: str) -> Row:
 
 def _port_conflicts(wanted: DesiredState, seen: Facts) -> Iterator[Row]:
     """Report ports that another process already uses."""
-    for program, unit, listeners in _clashes(wanted, seen.get("listening", ())):
+    bound: dict[tuple[str, str], set[tuple[str, int]]] = {}  # by process and unit
+    for entry in seen.get("listening", ()):
+        bound.setdefault((entry["program"], entry["unit"]), set()).add((entry["protocol"], entry["port"]))
+    for (program, unit), sockets in bound.items():
+        listeners = [listener for listener in wanted.listeners if (listener.protocol, listener.port) in sockets]
         for service in dict.fromkeys(listener.service for listener in listeners):
             service_listeners = [listener for listener in listeners if listener.service == service]
             ports = ", ".join(str(listener.port) for listener in service_listeners)
@@ -115,19 +120,6 @@ def _port_conflicts(wanted: DesiredState, seen: Facts) -> Iterator[Row]:
                 f"back up its data and {stop}{move}",
                 f"{wanted.name}/{service}",
             )
-
-
-def _clashes(wanted: DesiredState, listening: Sequence[Facts]) -> Iterator[tuple[str, str, list[Listener]]]:
-    """List the processes, with their units, that listen on ports that the site's services need."""
-    for program, unit in dict.fromkeys((entry["program"], entry["unit"]) for entry in listening):
-        bound = {
-            (entry["protocol"], entry["port"])
-            for entry in listening
-            if (entry["program"], entry["unit"]) == (program, unit)
-        }
-        listeners = [entry for entry in wanted.listeners if (entry.protocol, entry.port) in bound]
-        if listeners:
-            yield program, unit, listeners
 
 
 def _data(wanted: DesiredState, seen: Facts) -> Iterator[Row]:
@@ -264,12 +256,9 @@ def _within(address: str, networks: Sequence[str]) -> bool:
     """Return whether an address is in one of the networks. Host names and patterns are ignored."""
     parsed = ip_address(address)
     for text in networks:
-        try:
-            network = ip_network(text, strict=False)
-        except ValueError:
-            continue
-        if parsed.version == network.version and parsed in network:
-            return True
+        with suppress(ValueError):
+            if parsed in ip_network(text, strict=False):
+                return True
     return False
 
 
