@@ -39,8 +39,6 @@ _raw:
 
 from typing import Any
 
-from ansible.errors import AnsibleError
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret
@@ -51,10 +49,9 @@ class LookupModule(SecretsLookup):
 
     def find(self, terms: list[str]) -> list[list[dict[str, Any]]]:
         """Return the list of users as a single item."""
-        if len(terms) != 1:
-            raise AnsibleError(f"expected one service, got {len(terms)} terms")
-        self.catalogue.service(str(terms[0]))
-        uses = [use for service in self.site_services() for use in service.uses if use.of == terms[0]]
+        (name,) = self.exact_terms(terms, 1, "one service")
+        self.catalogue.service(name)
+        uses = [use for service in self.site_services() for use in service.uses if use.of == name]
         return [
             [
                 {"name": account.user, "prefixes": list(use.prefixes), "forget": list(use.forget)}

@@ -47,27 +47,20 @@ _raw:
 from pathlib import Path
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
-
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, text_of
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import text_of
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`query('holdfast.platform.documents', paths, variable=name)`."""
 
-    def run(self, terms: list[Any], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return the documents."""
-        self.set_options(var_options=variables, direct=kwargs)
-        scope = variables or {}
-        directory = Path(self._templar.template(scope.get("site_directory") or scope.get("inventory_dir") or "."))
+        directory = self.variables.get("site_directory") or self.variables.get("inventory_dir") or "."
         patterns = [str(pattern) for term in terms for pattern in listed(term)]
-        try:
-            files = documents.find(patterns, directory, self.get_option("variable"))
-            if self.get_option("format") == "text":
-                return [{"file": str(file), "content": text_of(file, str(file))} for file in files]
-            return [{"file": str(file), "content": content} for file in files for content in documents.parse(file)]
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from None
+        files = documents.find(patterns, Path(self._templar.template(directory)), self.get_option("variable"))
+        if self.get_option("format") == "text":
+            return [{"file": str(file), "content": text_of(file, str(file))} for file in files]
+        return [{"file": str(file), "content": content} for file in files for content in documents.parse(file)]

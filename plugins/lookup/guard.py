@@ -58,34 +58,24 @@ _raw:
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.filter.network import endpoints
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
-class LookupModule(LookupBase):
+class LookupModule(SiteLookup):
     """`lookup('holdfast.platform.guard', service)`."""
 
-    def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[dict[str, Any]]:
+    def find(self, terms: list[str]) -> list[dict[str, Any]]:
         """Return a list that holds the option."""
-        self.set_options(var_options=variables, direct=kwargs)
-        variables = variables or {}
         locked = self.get_option("lock")
-        if len(terms) != 1:
-            raise AnsibleError(f"expected one service, got {len(terms)} terms")
-        try:
-            services, inventory = catalogue.load(check=False), Inventory(variables, self._templar)
-            service, overrides = services.service(str(terms[0])), inventory.overrides()
-            members = inventory.hosts(service.name, services)
-            etcd = endpoints(inventory.hosts("etcd", services), services.port("etcd", "client", overrides))
-        except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+        (name,) = self.exact_terms(terms, 1, "one service")
+        service, overrides = self.catalogue.service(name), self.inventory.overrides()
+        members = self.hosts(service.name)
+        etcd = endpoints(self.hosts("etcd"), self.catalogue.port("etcd", "client", overrides))
         use = next((use for use in service.uses if use.of == "etcd" and use.prefixes), None)
         client_certificate = next(
             (certificate.name for certificate in service.certificates if "client" in certificate.usage), None
@@ -95,7 +85,7 @@ class LookupModule(LookupBase):
                 f"guard: the descriptor of {service.name} needs `probe`, a certificate with the usage `client`, and "
                 "`uses` of etcd with a prefix for the lock"
             )
-        port = services.port(service.name, service.probe.port, overrides)
+        port = self.catalogue.port(service.name, service.probe.port, overrides)
         urls = (f"{url}{service.probe.path}" for url in endpoints(members, port))
         pki = f"/etc/holdfast/pki/{service.name}"
         access = {
@@ -105,7 +95,7 @@ class LookupModule(LookupBase):
         }
         lock: dict[str, Any] = {}
         if locked and use:
-            with reader(variables, self._templar, self._loader) as read:
+            with reader(self.variables, self._templar, self._loader) as read:
                 secret = read(f"{service.name}/{use.secret}")
             account = rotation.credential(service.name, secret, own=True)
             lock = access | {
@@ -117,7 +107,7 @@ class LookupModule(LookupBase):
         return [
             {
                 **({"kind": service.name, "hooks": service.hooks} if service.hooks else {"kind": "replicas"}),
-                "name": variables["inventory_hostname"],
+                "name": self.variables["inventory_hostname"],
                 "controller": controller.name(),
                 "members": dict(zip((host["name"] for host in members), urls, strict=True)),
                 "access": access,

@@ -38,9 +38,6 @@ _raw:
   sample: [[{name: db1, address: 172.22.0.11, zone: a, fqdn: db1.north.example.org}]]
 """
 
-
-from ansible.errors import AnsibleError
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
@@ -49,6 +46,5 @@ class LookupModule(SiteLookup):
 
     def find(self, terms: list[str]) -> list[list[dict[str, str]]]:
         """Return the list of hosts as a single item."""
-        if len(terms) != 1:
-            raise AnsibleError(f"expected one service, one group or 'site', got {len(terms)} terms")
-        return [self.hosts(str(terms[0]))]
+        (group,) = self.exact_terms(terms, 1, "one service, one group or 'site'")
+        return [self.hosts(group)]

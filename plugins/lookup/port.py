@@ -36,9 +36,6 @@ _raw:
   elements: int
 """
 
-
-from ansible.errors import AnsibleError
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
@@ -47,8 +44,5 @@ class LookupModule(SiteLookup):
 
     def find(self, terms: list[str]) -> list[int]:
         """Return the port number."""
-        if len(terms) != 2:
-            raise AnsibleError(f"expected a service and one of its port names, got {len(terms)} terms")
-        service, port = map(str, terms)
-        overrides = self.inventory.overrides()
-        return [self.catalogue.port(service, port, overrides)]
+        service, port = self.exact_terms(terms, 2, "a service and one of its port names")
+        return [self.catalogue.port(service, port, self.inventory.overrides())]

@@ -37,9 +37,6 @@ _raw:
   sample: [[10.77.1.11, 10.77.2.11, 10.77.3.11]]
 """
 
-
-from ansible.errors import AnsibleError
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
 
@@ -49,7 +46,5 @@ class LookupModule(SiteLookup):
 
     def find(self, terms: list[str]) -> list[list[str]]:
         """Return the list of sources as a single item."""
-        if len(terms) != 2:
-            raise AnsibleError(f"expected a service and one of its port names, got {len(terms)} terms")
-        service, port = map(str, terms)
+        service, port = self.exact_terms(terms, 2, "a service and one of its port names")
         return [list(flows.sources(self.catalogue, self.inventory, service, port))]

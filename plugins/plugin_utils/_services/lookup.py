@@ -54,6 +54,12 @@ class SiteLookup(LookupBase):  # type: ignore[misc]
         """Return the services that have hosts in this inventory."""
         return self.catalogue.site_services(self.inventory.groups_with_hosts())
 
+    def exact_terms(self, terms: list[Any], count: int, description: str) -> list[str]:
+        """Return the terms as strings. Raises AnsibleError unless there are `count` of them."""
+        if len(terms) != count:
+            raise AnsibleError(f"expected {description}, got {len(terms)} terms")
+        return [str(term) for term in terms]
+
     def implied_terms(self, replaced: Mapping[str, str]) -> list[str]:
         """Return the first term that the name in the call stands for, if `meta/runtime.yml` redirected that name."""
         return [term for name, term in replaced.items() if self.matches_name([f"holdfast.platform.{name}"])]
