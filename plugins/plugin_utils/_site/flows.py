@@ -1,16 +1,12 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resolve the catalog's flows against an inventory, to determine which addresses may connect to each port.
-
-No I/O: inventory data comes through the small `Peers` interface.
-"""
+"""Resolve the catalog's flows against an inventory, to determine which addresses may connect to each port."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Protocol
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import (
     Catalogue,
@@ -18,31 +14,10 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalo
     Service,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem
 
 Overrides = Mapping[str, Mapping[str, int]]
-
-
-class Peers(Protocol):
-    """The inventory queries that flows need. Addresses are strings."""
-
-    def everyone(self) -> Iterable[str]:
-        """Return the addresses of all hosts."""
-
-    def members(self, service: str) -> Iterable[str]:
-        """Return the addresses of the hosts in a service's group."""
-
-    def tier(self, tier: str) -> Iterable[str]:
-        """Return the addresses of the hosts in a tier."""
-
-    def admin(self) -> Iterable[str]:
-        """Return the addresses and networks that administrators connect from."""
-
-    def clients(self) -> Iterable[str]:
-        """Return the networks that the site's clients connect from."""
-
-    def pods(self) -> Iterable[str]:
-        """Return the pod networks of a Kubernetes cluster."""
 
 
 @dataclass(frozen=True)
@@ -56,7 +31,7 @@ class Inbound:
     sources: tuple[str, ...]
 
 
-def sources(catalogue: Catalogue, peers: Peers, service: str, port: str) -> tuple[str, ...]:
+def sources(catalogue: Catalogue, peers: Inventory, service: str, port: str) -> tuple[str, ...]:
     """Return the sources that may connect to a port of a service's members. Empty if the port has no flow.
 
     :raises CatalogueError: unknown service or port.
@@ -66,7 +41,7 @@ def sources(catalogue: Catalogue, peers: Peers, service: str, port: str) -> tupl
     return tuple(networks.merged(_addresses(catalogue, peers, source_names)))
 
 
-def inbound(catalogue: Catalogue, peers: Peers, services: Iterable[Service], overrides: Overrides) -> list[Inbound]:
+def inbound(catalogue: Catalogue, peers: Inventory, services: Iterable[Service], overrides: Overrides) -> list[Inbound]:
     """Return the inbound flows of a host with these services, in dependency order and then by port name.
 
     :raises CatalogueError: two services listen on the same port, or an override is for an unknown service or port.
@@ -105,7 +80,7 @@ def _source_names(catalogue: Catalogue, service: Service, port: str) -> tuple[st
     return tuple(sorted(source_names | clients))
 
 
-def _addresses(catalogue: Catalogue, peers: Peers, source_names: Iterable[str]) -> Iterable[str]:
+def _addresses(catalogue: Catalogue, peers: Inventory, source_names: Iterable[str]) -> Iterable[str]:
     for source in source_names:
         if source == "admin":
             yield from peers.admin()

@@ -41,8 +41,9 @@ SERVICE_NETWORK = "10.96.0.0/16"
 PLAN = "site_plan"
 
 
-class InventoryError(InvalidError):
-    """The inventory lacks something that a lookup needs."""
+def _invalid(key: str, value: Any, reason: str, fix: str) -> InvalidError:
+    """Return the error for something that a lookup needs and the inventory lacks."""
+    return InvalidError([Problem("inventory", key, value, reason, fix)])
 
 
 class Inventory:
@@ -88,7 +89,7 @@ class Inventory:
     def overrides(self) -> Mapping[str, Mapping[str, int]]:
         """Return the site's port overrides, {service: {port: number}}.
 
-        :raises InventoryError: the overrides are malformed.
+        :raises InvalidError: the overrides are malformed.
         """
         overrides: dict[str, dict[str, int]] = {}
         try:
@@ -99,7 +100,7 @@ class Inventory:
                     port: coerce(number, {"type": "int"}, f"{key}.{port}") for port, number in numbers.items()
                 }
         except InvalidValueError as error:
-            raise InventoryError([Problem("inventory", *error.args)]) from None
+            raise _invalid(*error.args) from None
         return overrides
 
     def groups_of_host(self) -> list[str]:
@@ -119,7 +120,7 @@ class Inventory:
 
         The list is empty for a service that no host runs.
 
-        :raises InventoryError: no such group or service; a host without address or zone.
+        :raises InvalidError: no such group or service; a host without address or zone.
         """
         if group == "site":
             names = self._site
@@ -128,9 +129,7 @@ class Inventory:
         elif group in catalogue.services:
             names = self._site if catalogue.services[group].runs_on_all_hosts(self.groups_with_hosts()) else []
         else:
-            raise InventoryError(
-                [Problem("inventory", "groups", group, "no such group or service", nearest(group, self._groups))]
-            )
+            raise _invalid("groups", group, "no such group or service", nearest(group, self._groups))
         if group in catalogue.services and catalogue.services[group].kind != "stateless":
             self._require_ipv4(group, names)
         domain = self.setting("site_domain", "")
@@ -161,43 +160,49 @@ class Inventory:
         ]
 
     def everyone(self) -> Iterator[str]:
+        """Return the addresses of all hosts."""
         return map(self._address, self._site)
 
     def members(self, service: str) -> Iterator[str]:
+        """Return the addresses of the hosts in a service's group."""
         return map(self._address, self._names(service))
 
     def tier(self, tier: str) -> Iterator[str]:
+        """Return the addresses of the hosts in a tier."""
         names = self._names(f"tier_{tier}")
         if not names and not self._planned:
             names = [name for name in self._groups["all"] if self._host_variable(name, "tier") == tier]
         return map(self._address, names)
 
     def admin(self) -> list[str]:
+        """Return the addresses and networks that administrators connect from."""
         return self._networks("site_admin", [])
 
     def clients(self) -> list[str]:
+        """Return the networks that the site's clients connect from."""
         return self._networks("site_clients", ["0.0.0.0/0"])
 
     def pods(self) -> list[str]:
+        """Return the pod networks of a Kubernetes cluster."""
         return self._networks("site_pod_network", POD_NETWORK)
 
     def _networks(self, name: str, default: str | list[str]) -> list[str]:
         try:
             return [one for source in listed(self.setting(name, default)) for one in networks.parse(source, name)]
         except InvalidValueError as error:
-            raise InventoryError([Problem("inventory", *error.args)]) from None
+            raise _invalid(*error.args) from None
 
     @cached_property
     def _plan(self) -> Mapping[str, Any]:
         """Return the hosts and groups of the site file, as from `Site.plan`. Empty for an ordinary inventory.
 
-        :raises InventoryError: the site has services that this run cannot find, so firewalls would close their ports.
+        :raises InvalidError: the site has services that this run cannot find, so firewalls would close their ports.
         """
         group = ansible_internals.inventory_variables(self._hostvars, "groups")(PLAN) if self._planned else {}
         plan: Mapping[str, Any] = group.get(PLAN, {"hosts": {}, "groups": {}})
         if unknown := [name for name in plan.get("services", ()) if name not in load(check=False).services]:
             fix = f"set their directory in ansible.cfg: roles_path = {self._variables['site_directory']}/roles"
-            raise InventoryError([Problem("inventory", "services", ", ".join(unknown), "not found in this run", fix)])
+            raise _invalid("services", ", ".join(unknown), "not found in this run", fix)
         return plan
 
     @cached_property
@@ -238,7 +243,7 @@ class Inventory:
         if name == "address" and self._planned and name in (own := self._own_variables(host)):
             return own[name]
         if host not in self._hostvars:
-            raise InventoryError([Problem("inventory", "hosts", host, "no such host", nearest(host, self._site))])
+            raise _invalid("hosts", host, "no such host", nearest(host, self._site))
         merged = self._hostvars[host]
         reject_overriding_facts(merged, host)
         return merged.get(name)
@@ -247,25 +252,22 @@ class Inventory:
         address = self._host_variable(host, "address") or self._host_variable(host, "ansible_host") or host
         if not is_address(address):
             reason = "a host needs an IP address, and this is not one" if address != host else "a host needs an address"
-            problem = Problem(
-                "inventory", f"hosts.{host}.address", address, reason, f"set the variable `address` of {host}"
-            )
-            raise InventoryError([problem])
+            raise _invalid(f"hosts.{host}.address", address, reason, f"set the variable `address` of {host}")
         return str(address)
 
     def _require_ipv4(self, service: str, hosts: Iterable[str]) -> None:
         reason, fix = f"members of {service} need an IPv4 address", "set the variable `address` to an IPv4 address"
         addresses = {f"hosts.{host}.address": self._address(host) for host in hosts}
         if problems := [Problem("inventory", key, one, reason, fix) for key, one in addresses.items() if ":" in one]:
-            raise InventoryError(problems)
+            raise InvalidError(problems)
 
     def _zone(self, host: str) -> str:
         zone = self._zones[host] if host in self._zones else self._host_variable(host, "zone")
         key = f"hosts.{host}.zone"
         if zone is None or zone == "":
-            raise InventoryError([Problem("inventory", key, None, "missing", f"set the variable `zone` of {host}")])
+            raise _invalid(key, None, "missing", f"set the variable `zone` of {host}")
         if isinstance(zone, bool):
-            raise InventoryError([Problem("inventory", key, zone, *boolean_hint(zone))])
+            raise _invalid(key, zone, *boolean_hint(zone))
         return str(zone)
 
     @cached_property

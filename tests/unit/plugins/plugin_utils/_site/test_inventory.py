@@ -21,7 +21,8 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.holdfast.platform.plugins.inventory.site import InventoryModule
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory, InventoryError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
 LoadInventory = Callable[..., Inventory]
 
@@ -176,7 +177,7 @@ def test_site_domain_and_site_admin_are_optional(load_inventory: LoadInventory, 
 def test_missing_or_invalid_zone_address_or_group_is_reported(
     load_inventory: LoadInventory, catalogue: Catalogue, text: str, group: str, message: str
 ) -> None:
-    with pytest.raises(InventoryError) as caught:
+    with pytest.raises(InvalidError) as caught:
         load_inventory(text, "db1").hosts(group, catalogue)
     assert message in str(caught.value)
 
@@ -190,7 +191,7 @@ def test_missing_or_invalid_zone_address_or_group_is_reported(
     ],
 )
 def test_invalid_site_admin_network_is_rejected(load_inventory: LoadInventory, admin: str, reported: str) -> None:
-    with pytest.raises(InventoryError, match=reported):
+    with pytest.raises(InvalidError, match=reported):
         load_inventory(f"all: {{hosts: {{db1: {{}}}}, vars: {{site_admin: [192.0.2.7, {admin}]}}}}", "db1").admin()
 
 
@@ -217,7 +218,7 @@ def test_numeric_zones_and_string_lists_and_ports_are_coerced(
     ],
 )
 def test_malformed_site_ports_is_rejected(load_inventory: LoadInventory, ports: str, reported: str) -> None:
-    with pytest.raises(InventoryError, match=reported):
+    with pytest.raises(InvalidError, match=reported):
         load_inventory(f"all: {{hosts: {{db1: {{}}}}, vars: {{site_ports: {ports}}}}}", "db1").overrides()
 
 
@@ -260,5 +261,5 @@ def test_host_facts_cannot_override_site_settings(
 
 def test_a_cluster_member_needs_an_ipv4_address(load_inventory, catalogue):
     inventory = load_inventory(ORDINARY_INVENTORY.replace("10.0.1.11", "'fd00:22::11'"), "db1")
-    with pytest.raises(InventoryError, match=r"hosts.db1.address .*: members of etcd need an IPv4 address"):
+    with pytest.raises(InvalidError, match=r"hosts.db1.address .*: members of etcd need an IPv4 address"):
         inventory.hosts("etcd", catalogue)
