@@ -36,10 +36,6 @@ _HOST_KEYS = ({"name", "zone", "address"}, {"name", "zone", "address", "vars"})
 _LABEL = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 
 
-class SiteError(InvalidError):
-    """The site file is invalid."""
-
-
 @dataclass(frozen=True, slots=True)
 class Host:
     """One host. `variables` are those of its own entry; `where` is its key in the file."""
@@ -113,10 +109,10 @@ def build(
 
     inner: the pod and service networks, by the variable that sets them. They apply only if a service has pods.
 
-    :raises SiteError: with every problem that was found.
+    :raises InvalidError: with every problem that was found.
     """
     if problems := _schema_problems(document, file):
-        raise SiteError(problems)
+        raise InvalidError(problems)
     draft = _Draft(file, document, catalogue)
     _read_networks(draft, inner or {})
     admin = _read_admin(draft)
@@ -125,7 +121,7 @@ def build(
     _check_ports(draft)
     _check_quorum(draft)
     if draft.problems:
-        raise SiteError(draft.problems)
+        raise InvalidError(draft.problems)
     return Site(
         name=document["name"],
         domain=document["domain"],
@@ -167,7 +163,7 @@ def rebase(site: Site, network: str) -> Site:
 
     This lets several labs from one file run side by side. Addresses outside the site's network do not change.
 
-    :raises SiteError: `network` is invalid or has a different size.
+    :raises InvalidError: `network` is invalid or has a different size.
     """
     if site.network is None or network == site.network:
         return site
@@ -178,7 +174,7 @@ def rebase(site: Site, network: str) -> Site:
         new = None
     if new is None or new.prefixlen != old.prefixlen:
         reason = f"not a network of the same size as the site's ({site.network})"
-        raise SiteError([Problem("lab.json", "network", network, reason, "start the lab again")])
+        raise InvalidError([Problem("lab.json", "network", network, reason, "start the lab again")])
     shift = int(new.network_address) - int(old.network_address)
 
     def moved(text: str) -> str:
@@ -204,7 +200,7 @@ def _schema_problems(document: Any, file: str) -> list[Problem]:
     if not isinstance(pools, dict):
         return schema_problems(document, "site", file)
     reduced = {
-        name: pool | {"hosts": [entry for entry in pool["hosts"] if not _is_simple_host(entry)]}
+        name: pool | {"hosts": []}
         for name, pool in pools.items()
         if isinstance(pool, dict) and isinstance(pool.get("hosts"), list) and all(map(_is_simple_host, pool["hosts"]))
     }
@@ -374,10 +370,8 @@ def _generated(draft: _Draft, name: str, pool: Mapping[str, Any]) -> Iterator[Ho
     """Generate a lab's hosts as `<pool>-<zone><n>`, starting at offset `first` in the zone's network."""
     generate, where = pool["generate"], f"pools.{name}.generate"
     for zone in generate["zones"]:
-        network = _zone_network(draft, zone, pool["tier"])
-        if isinstance(network, str):
-            draft.add_problem(f"{where}.zones", zone, network, _zone_fix(draft, zone))
-        if not isinstance(network, IPv4Network):
+        network = _zone_network(draft, f"{where}.zones", zone, pool["tier"])
+        if network is None:
             continue
         for number in range(generate["per_zone"]):
             address = str(network.network_address + generate["first"] + number)
@@ -389,26 +383,23 @@ def _check_variables(draft: _Draft, key: str, variables: MutableMapping[str, Any
     draft.problems += coerce_variables(variables, draft.file, f"{key}.", own=RESERVED_VARIABLES)
 
 
-def _zone_network(draft: _Draft, zone: str, tier: str) -> IPv4Network | str | None:
-    """Return a tier's network in a zone, the reason that it has none, or None if it is unset or was rejected."""
-    for key in ((zone, tier), (zone, None)):
-        if key in draft.networks:
-            return draft.networks[key]
-    if zone not in draft.document["zones"]:
-        return "unknown zone"
-    return f"zone {zone} has no network for tier {tier}"
-
-
-def _zone_fix(draft: _Draft, zone: str) -> str:
-    zones = draft.document["zones"]
-    return f"specify the network in zones.{zone}.cidr" if zone in zones else nearest(zone, zones)
+def _zone_network(draft: _Draft, key: str, zone: str, tier: str) -> IPv4Network | None:
+    """Return a tier's network in a zone, or None if it is unset or was rejected. Report at `key` if it has none."""
+    for location in ((zone, tier), (zone, None)):
+        if location in draft.networks:
+            return draft.networks[location]
+    if zone in draft.document["zones"]:
+        reason = f"zone {zone} has no network for tier {tier}"
+        draft.add_problem(key, zone, reason, f"specify the network in zones.{zone}.cidr")
+    else:
+        draft.add_problem(key, zone, "unknown zone", nearest(zone, draft.document["zones"]))
+    return None
 
 
 def _check_hosts(draft: _Draft) -> None:
     """Check that names and addresses are unique, and that each address is valid for the host's zone and tier."""
     names: dict[str, str] = {}
     numbers: dict[int, str] = {}
-    zone_networks: dict[tuple[str, str], IPv4Network | str | None] = {}
     groups = draft.catalogue.services.keys() | {"all", "ungrouped", "site"}
     for host in draft.hosts:
         if host.name in names:
@@ -418,31 +409,22 @@ def _check_hosts(draft: _Draft) -> None:
         names[host.name] = host.where
         if host.name in groups:
             draft.add_problem(f"{host.where}.name", host.name, "a group has this name", "rename the host")
-        location = host.zone, host.tier
-        if location not in zone_networks:
-            zone_networks[location] = _zone_network(draft, *location)
-        zone_network = zone_networks[location]
-        if isinstance(zone_network, str):
-            draft.add_problem(f"{host.where}.zone", host.zone, zone_network, _zone_fix(draft, host.zone))
-        number = _number(host.address)
+        zone_network = _zone_network(draft, f"{host.where}.zone", host.zone, host.tier)
+        key, number = f"{host.where}.address", _number(host.address)
         if number is None:
-            draft.add_problem(f"{host.where}.address", host.address, "not an IPv4 address", "write it as 10.77.1.11")
+            draft.add_problem(key, host.address, "not an IPv4 address", "write it as 10.77.1.11")
             continue
         if number in numbers:
             draft.add_problem(
-                f"{host.where}.address",
-                host.address,
-                f"already used by {numbers[number]}",
-                "give each host a unique address",
+                key, host.address, f"already used by {numbers[number]}", "give each host a unique address"
             )
         numbers[number] = host.where
-        if isinstance(zone_network, IPv4Network):
+        if zone_network is not None:
             _check_address(draft, host, number, zone_network)
-        elif zone_network is None:
+        elif {(host.zone, host.tier), (host.zone, None)} & draft.networks.keys():  # an unset or rejected network
             for network, variable in draft.inner:
                 if IPv4Address(number) in network:
-                    reason = f"overlaps {variable} ({network})"
-                    draft.add_problem(f"{host.where}.address", host.address, reason, _overlap_fix(variable))
+                    draft.add_problem(key, host.address, f"overlaps {variable} ({network})", _overlap_fix(variable))
 
 
 def _check_address(draft: _Draft, host: Host, number: int, zone_network: IPv4Network) -> None:
@@ -471,12 +453,8 @@ def _check_ports(draft: _Draft) -> None:
     draft.problems += draft.catalogue.validate_port_overrides(overrides, draft.file, "ports")
     for name, pool in draft.document["pools"].items():
         for conflict in draft.catalogue.port_conflicts(_services(draft, pool), overrides):
-            draft.add_problem(
-                f"pools.{name}.services",
-                None,
-                conflict,
-                "change one port in `ports`, or move one service to another pool",
-            )
+            fix = "change one port in `ports`, or move one service to another pool"
+            draft.add_problem(f"pools.{name}.services", None, conflict, fix)
 
 
 def _check_quorum(draft: _Draft) -> None:

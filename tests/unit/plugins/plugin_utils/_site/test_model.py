@@ -17,8 +17,7 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import model
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.model import SiteError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import schema_problems
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, schema_problems
 
 SERVICES = """
 base: {kind: stateless, everywhere: true, ports: {ssh: {number: 22}}, operations: [main]}
@@ -90,7 +89,7 @@ def site(text: str = SITE) -> Any:
 
 def problems(document: Any, catalogue: Catalogue) -> list[tuple[str, Any, str, str]]:
     """Return (key, value, reason, fix) of every problem of a document."""
-    with pytest.raises(SiteError) as caught:
+    with pytest.raises(InvalidError) as caught:
         model.build(document, catalogue, "north/site.yml")
     assert {problem.file for problem in caught.value.problems} == {"north/site.yml"}
     assert len(str(caught.value).splitlines()) == len(caught.value.problems)
@@ -161,7 +160,7 @@ def test_pod_network_is_validated(network: str, message: str | None) -> None:
     if message is None:
         model.build(document, services_catalogue.load(), inner=cluster_networks)
     else:
-        with pytest.raises(SiteError, match=rf'^group_vars: site_pod_network \("{network}"\): {message}'):
+        with pytest.raises(InvalidError, match=rf'^group_vars: site_pod_network \("{network}"\): {message}'):
             model.build(document, services_catalogue.load(), inner=cluster_networks)
 
 
@@ -218,7 +217,7 @@ def test_rebase_moves_hosts_zones_and_admin_to_the_new_network(
 
 @pytest.mark.parametrize("network", ["10.78.0.0/24", "10.78.1.0/16", "lab", ""])
 def test_rebase_rejects_an_invalid_or_differently_sized_network(catalogue: Catalogue, network: str) -> None:
-    with pytest.raises(SiteError, match=r"lab\.json: network"):
+    with pytest.raises(InvalidError, match=r"lab\.json: network"):
         model.rebase(model.build(site(LAB), catalogue), network)
 
 
@@ -458,7 +457,7 @@ def test_all_site_problems_are_reported_together(catalogue: Catalogue) -> None:
 def test_site_error_message_names_file_key_value_and_fix(catalogue: Catalogue) -> None:
     document = site()
     host(0, zone="d")(document)
-    with pytest.raises(SiteError) as caught:
+    with pytest.raises(InvalidError) as caught:
         model.build(document, catalogue, "north/site.yml")
     assert str(caught.value) == 'north/site.yml: pools.data.hosts[0].zone ("d"): unknown zone; known: a, b, c'
 
