@@ -25,7 +25,7 @@ from ansible.template import trust_as_template
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DATA_LOSS_VARIABLE
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import ROLES, load
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import (
     distributions,
     networks,
@@ -273,8 +273,8 @@ def variable_names() -> Sequence[str]:
 @cache
 def _roles() -> Mapping[str, Path]:
     """Return the argument specification file of each service that has one."""
-    descriptors = {name: ROLES.parent / file for name, file in load(check=False).files.items()}
-    specifications = {name: file.with_name("argument_specs.yml") for name, file in descriptors.items()}
+    services = load(check=False).services
+    specifications = {name: service.directory / "meta/argument_specs.yml" for name, service in services.items()}
     return {name: file for name, file in specifications.items() if file.is_file()}
 
 
@@ -284,11 +284,8 @@ def _is_sensitive(option: Option) -> bool:
     Free-form settings may contain a password. They are not marked `no_log`, because Ansible would treat every value in
     such a mapping as a secret, and mask every 5 that a run prints.
     """
-    free_form = "dict" in (option.get("type"), option.get("elements")) and not option.keys() & {
-        "entries",
-        "options",
-        "declared",
-    }
+    structured = option.keys() & {"entries", "options", "declared"}
+    free_form = "dict" in (option.get("type"), option.get("elements")) and not structured
     return free_form or bool(option.get("no_log"))
 
 

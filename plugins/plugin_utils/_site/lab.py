@@ -34,20 +34,13 @@ class Lab:
     def variables(self) -> dict[str, str]:
         """Return the variables of every host of the lab."""
         known_hosts = shlex.quote(str(self.directory / "known_hosts"))
-        options = [
-            "-o",
-            f"UserKnownHostsFile={known_hosts}",
-            "-o",
-            "StrictHostKeyChecking=yes",
-            "-o",
-            "IdentitiesOnly=yes",
-        ]
+        options = f"-o UserKnownHostsFile={known_hosts} -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes"
         proxy = self.state.get("packages_proxy")
         return {
             "lab_name": self.name,
             "ansible_user": "deploy",
             "ansible_ssh_private_key_file": str(self.directory / "id_ed25519"),
-            "ansible_ssh_extra_args": " ".join(options),
+            "ansible_ssh_extra_args": options,
             "secrets_dir": str(self.directory / "secrets"),
             "secrets_vault_password_file": str(self.directory / "vault-password"),
         } | ({"lab_packages_proxy": proxy} if proxy else {})

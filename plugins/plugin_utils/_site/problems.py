@@ -200,57 +200,36 @@ def _validator(schema: str) -> Any:
 
 def schema_problems(document: Any, schema: str, file: str) -> list[Problem]:
     """Validate a document against `schemas/<schema>.json`. The description of each leaf serves as the fix."""
-    problems = [
-        problem for error in _validator(schema).iter_errors(document) for problem in _translate_error(error, file)
-    ]
+    errors = _validator(schema).iter_errors(document)
+    problems = [Problem(file, *details) for error in errors for details in _translate_error(error)]
     return sorted(problems, key=lambda problem: [part.zfill(6) for part in re.split(r"(\d+)", problem.key)])
 
 
-def _translate_error(error: Any, file: str) -> Iterator[Problem]:
-    """Convert one jsonschema error to problems."""
-    key, value, schema = format_path(error.absolute_path), error.instance, error.schema
-    expected = schema.get("description", "")
+def _translate_error(error: Any) -> Iterator[tuple[str, Any, str, str]]:
+    """Convert one jsonschema error to problems: the key, value, reason and fix of each."""
+    path, value, schema = error.absolute_path, error.instance, error.schema
+    key, expected = format_path(path), schema.get("description", "")
     is_name = "propertyNames" in list(error.relative_schema_path)[-2:]
     if isinstance(value, bool) and "string" in schema.get("type", ()):
-        yield Problem(
-            file,
-            format_path([*error.absolute_path, str(value).lower()]) if is_name else key,
-            value,
-            *boolean_hint(value),
-        )
+        yield format_path([*path, str(value).lower()]) if is_name else key, value, *boolean_hint(value)
     elif is_name:
-        yield Problem(file, format_path([*error.absolute_path, str(value)]), None, "not a valid name", expected)
+        yield format_path([*path, str(value)]), None, "not a valid name", expected
     elif error.validator == "additionalProperties":
         known = schema.get("properties", {})
         for name in value.keys() - known.keys():
-            key = format_path([*error.absolute_path, str(name)])
-            yield Problem(file, key, value[name], "unknown key", nearest(name, known))
+            yield format_path([*path, str(name)]), value[name], "unknown key", nearest(name, known)
     elif error.validator == "required":
         for name in [name for name in error.validator_value if name not in value]:
             description = schema.get("properties", {}).get(name, {}).get("description", "")
-            yield Problem(
-                file,
-                format_path([*error.absolute_path, name]),
-                None,
-                "missing",
-                f"specify {description}" if description else "add it",
-            )
+            yield format_path([*path, name]), None, "missing", f"specify {description}" if description else "add it"
     elif error.validator == "enum":
-        yield Problem(
-            file,
-            key,
-            value,
-            "not one of the possible values",
-            nearest(value, map(str, error.validator_value), "possible"),
-        )
+        yield key, value, "not one of the possible values", nearest(value, map(str, error.validator_value), "possible")
     elif error.validator == "type":
-        yield Problem(
-            file, key, value, f"must be {_describe_types(error.validator_value)}", expected or "correct the value"
-        )
+        yield key, value, f"must be {_describe_types(error.validator_value)}", expected or "correct the value"
     elif error.validator == "uniqueItems":
-        yield Problem(file, key, value, "contains a duplicate item", "list each item once")
+        yield key, value, "contains a duplicate item", "list each item once"
     else:
-        yield Problem(file, key, value, "not valid here", expected or error.message)
+        yield key, value, "not valid here", expected or error.message
 
 
 _TYPES: Mapping[str, str] = {

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Collection, Container
 from pathlib import Path
 from typing import Any
@@ -58,18 +57,15 @@ def _load(file: str, loader: Any) -> tuple[str, Any]:
     data = bytes_of(Path(file), file)
     text = ""
     if not is_encrypted(data):
-        with contextlib.suppress(UnicodeDecodeError, yaml.YAMLError):  # Ansible decides whether it is readable
-            text = _within_limits(data.decode("utf-8-sig"), file)
+        try:
+            text = data.decode("utf-8-sig")
+            limits.check_yaml(text)
+        except limits.LimitError as error:
+            raise InvalidError([yaml_problem(error, text, file)]) from None
+        except (UnicodeDecodeError, yaml.YAMLError):  # Ansible decides whether it is readable
+            text = ""
     try:
         return text, ansible_internals.file_variables(loader, file)
     except AnsibleError:
         problems: tuple[Problem, ...] = () if is_encrypted(data) else unreadable(data, file)
         raise InvalidError(problems) from None
-
-
-def _within_limits(text: str, file: str) -> str:
-    try:
-        limits.check_yaml(text)
-    except limits.LimitError as error:
-        raise InvalidError([yaml_problem(error, text, file)]) from None
-    return text
