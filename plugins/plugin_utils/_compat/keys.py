@@ -50,3 +50,10 @@ def module_arguments(module: str, arguments: Mapping[str, Any]) -> dict[str, Any
         if added := [new for name in names for new in successors(str(name))]:
             current["labels"] = {**labels, "alertname": [*names, *added]}
     return current
+
+
+def current_guard(guard: Any) -> Any:
+    """Return `guard` with its current kind: `etcd` with `servers` is the guard of Kubernetes control planes."""
+    if isinstance(guard, Mapping) and guard.get("kind") == "etcd" and guard.get("servers"):
+        return {**guard, "kind": "kubernetes"}
+    return guard

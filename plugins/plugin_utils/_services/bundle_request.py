@@ -23,6 +23,7 @@ from typing import Any
 
 FILE_KEYS = ("owner", "group", "mode", "unit", "effect", "comments", "content", "base64", "template", "when")
 COMMON_KEYS = ("owner", "group", "mode", "unit", "effect")
+SOURCE_KEYS = ("content", "base64", "template")
 COMMENT_PREFIXES = ("#", ";", "//", "--", "%")
 EFFECTS = ("none", "reload", "restart")
 DEFAULTS = {"owner": "root", "group": "root", "mode": "0644", "unit": None}
@@ -175,21 +176,17 @@ def _split_patterns(
     patterns: dict[str, dict[str, Any]] = {}
     for key, declared in files.items():
         settings = _checked(f"files[{key}]", declared or {}, FILE_KEYS)
+        has_source = bool(settings.keys() & SOURCE_KEYS)
         if key in discovered or not re.search(r"[*?\[]", key):
             path = _host_path("files", key)
-            source_keys = {"content", "base64", "template"} & set(settings)
-            if (
-                path not in discovered
-                and not source_keys
-                and _boolean(f"files[{key}].when", settings.get("when", True))
-            ):
+            if path not in discovered and not has_source and _boolean(f"files[{key}].when", settings.get("when", True)):
                 raise BundleError(
                     f"files[{key}]: there is no template or file with this path{_nearest(key, discovered)}, "
                     "and none of content, base64 and template is set."
                 )
             exact[path] = settings
         else:
-            if {"content", "base64", "template"} & set(settings):
+            if has_source:
                 raise BundleError(f"files[{key}]: a pattern cannot define content; use an exact path.")
             patterns[key] = settings
     for pattern in patterns:
@@ -199,7 +196,7 @@ def _split_patterns(
 
 
 def _source(path: str, settings: Mapping[str, Any], discovered: Source | None, root: Path) -> Source:
-    source_keys = [key for key in ("content", "base64", "template") if settings.get(key) is not None]
+    source_keys = [key for key in SOURCE_KEYS if settings.get(key) is not None]
     if len(source_keys) > 1:
         raise BundleError(f"files[{path}]: {' and '.join(source_keys)} are mutually exclusive.")
     if not source_keys:

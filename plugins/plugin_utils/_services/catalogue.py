@@ -564,15 +564,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         return Backup(spec["method"], every, parse_duration(spec["rpo"]) if "rpo" in spec else every)
 
     def certificate(key: str, spec: Mapping[str, Any]) -> Certificate:
-        return Certificate(
-            service=name,
-            name=key,
-            owner=spec["owner"],
-            group=spec.get("group", spec["owner"]),
-            usage=tuple(spec.get("usage", ("server", "client"))),
-            names=tuple(spec.get("names", ())),
-            ports=tuple(spec.get("ports", ())),
-        )
+        return Certificate(name, key, **{"group": spec["owner"], **_with_tuples(spec)})
 
     secrets = {**(BACKUP_SECRETS if "backup" in document else {}), **document.get("secrets", {})}
     return Service(
@@ -596,12 +588,9 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         login=Endpoint(**document["login"]) if "login" in document else None,
         hooks=document.get("hooks", ""),
         backup=backup(document["backup"]) if "backup" in document else None,
-        uses=tuple(
-            Use(name, other, spec["secret"], tuple(spec.get("prefixes", ())), tuple(spec.get("forget", ())))
-            for other, spec in sorted(document.get("uses", {}).items())
-        ),
+        uses=tuple(Use(name, other, **_with_tuples(spec)) for other, spec in sorted(document.get("uses", {}).items())),
         connects={other: listed(ports) for other, ports in document.get("connects", {}).items()},
-        logs=Logs(**{kind: tuple(places) for kind, places in document.get("logs", {}).items()}),
+        logs=Logs(**_with_tuples(document.get("logs", {}))),
         reads=tuple(document.get("reads", ())),
         inputs=document.get("inputs", {}),
         types=document.get("types", {}),
@@ -618,6 +607,10 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         leader=Endpoint(**document["leader"]) if "leader" in document else None,
         connect=Connect(**document["connect"]) if "connect" in document else None,
     )
+
+
+def _with_tuples(spec: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: tuple(value) if isinstance(value, list) else value for key, value in spec.items()}
 
 
 def _metrics(spec: Mapping[str, Any]) -> Iterator[Metrics]:
@@ -638,11 +631,9 @@ def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Proble
     if not re.fullmatch("[a-z][a-z0-9_]*", service.name):
         fix = "rename the role: lowercase letters, digits and _, starting with a letter"
         yield Problem(file, "", service.name, "not a valid Ansible group name", fix)
-    lists = {"after": service.after, "follows": service.follows, "everywhere": service.beside}
-    for key, names in {
-        **lists,
-        **{f"ports.{port.name}.beside": port.beside for port in service.ports.values()},
-    }.items():
+    lists: dict[str, Sequence[str]] = {"after": service.after, "follows": service.follows, "everywhere": service.beside}
+    lists |= {f"ports.{port.name}.beside": port.beside for port in service.ports.values()}
+    for key, names in lists.items():
         for number, name in enumerate(names):
             if name not in services:
                 yield Problem(file, f"{key}[{number}]", name, "unknown service", nearest(name, services))
@@ -656,12 +647,10 @@ def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Proble
     named = [(f"{_key(endpoint)}.login.secret", endpoint.secret) for endpoint in service.metrics]
     named += [(f"{_key(endpoint)}.ca", endpoint.ca) for endpoint in service.metrics]
     named += [("connect.secret", service.connect.secret)] if service.connect else []
+    named += [(f"reads[{number}]", path) for number, path in enumerate(service.reads)]
     for key, name in named:
         if name and service.path(name) not in owned:
             yield Problem(file, key, name, "unknown secret", nearest(name, owned if "/" in name else secrets))
-    for number, path in enumerate(service.reads):
-        if path not in owned:
-            yield Problem(file, f"reads[{number}]", path, "unknown secret", nearest(path, owned))
     yield from _validate_ports(catalogue, service)
     yield from _validate_connects(catalogue, service)
 
@@ -682,19 +671,15 @@ def _validate_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]
                 yield Problem(file, key, source, "unknown service, tier or network", nearest(source, peers))
         if flow.to not in ports:
             yield Problem(file, f"flows[{number}].to", flow.to, "unknown port", nearest(flow.to, ports))
-    port_references = [(_key(endpoint), endpoint.port) for endpoint in service.metrics]
     endpoints = {"probe": service.probe, "login": service.login, "leader": service.leader}
-    port_references += [(key, one.port) for key, one in endpoints.items() if one]
-    if service.probes and service.probes not in ports:
-        yield Problem(file, "probes", service.probes, "unknown port", nearest(service.probes, ports))
-    for key, name in port_references:
+    references = [("probes", service.probes)] if service.probes else []
+    references += [(f"{_key(endpoint)}.port", endpoint.port) for endpoint in service.metrics]
+    references += [(f"{key}.port", one.port) for key, one in endpoints.items() if one]
+    references += [(f"certificates.{one.name}.ports", name) for one in service.certificates for name in one.ports]
+    references += [("connect.ports", name) for name in service.connect.ports] if service.connect else []
+    for key, name in references:
         if name not in ports:
-            yield Problem(file, f"{key}.port", name, "unknown port", nearest(name, ports))
-    lists = {f"certificates.{certificate.name}.ports": certificate.ports for certificate in service.certificates}
-    for key, names in {**lists, "connect.ports": tuple(service.connect.ports) if service.connect else ()}.items():
-        for name in names:
-            if name not in ports:
-                yield Problem(file, key, name, "unknown port", nearest(name, ports))
+            yield Problem(file, key, name, "unknown port", nearest(name, ports))
 
 
 def _key(endpoint: Metrics) -> str:

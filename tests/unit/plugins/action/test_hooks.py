@@ -21,7 +21,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.guards import current_guard
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import current_guard
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
 from tests.roles import ROOT
 
