@@ -5,50 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
 import yaml
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.names import target
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.metrics import Group, group_lists
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
-
-Group = Mapping[str, Any]
 
 #: The page that the `runbook_url` of the collection's rules points to.
 RUNBOOK = "https://example.org/holdfast/platform/docs/operations/alerts.md"
-
-
-def groups(file: Path) -> list[Group]:
-    """Return the rule groups of all documents in a file.
-
-    :raises InvalidError: the file contains neither rule groups nor PrometheusRule objects.
-    """
-    return [
-        group
-        for document in documents.parse(file)
-        for group_list in _lists(document, str(file))
-        for group in group_list
-    ]
-
-
-def _lists(document: Any, file: str) -> Iterator[list[Group]]:
-    """Yield the groups of a rule file, of a PrometheusRule, or of each item of a Kubernetes list."""
-    kind = document.get("kind") if isinstance(document, dict) else None
-    if kind in ("List", "PrometheusRuleList"):
-        for item in document.get("items") or ():
-            yield from _lists(item, file)
-        return
-    holder = document.get("spec") if kind == "PrometheusRule" else document
-    if not isinstance(holder, dict) or "groups" not in holder:
-        fix = "provide a Prometheus rule file or a PrometheusRule object"
-        raise InvalidError([Problem(file, "groups", None, "missing", fix)])
-    group_list = holder["groups"] or []
-    if not isinstance(group_list, list) or not all(isinstance(group, dict) and "name" in group for group in group_list):
-        raise InvalidError([Problem(file, "groups", None, "not a list of groups", "give each group a name and rules")])
-    yield group_list
 
 
 def files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, str]:
@@ -61,7 +29,7 @@ def files(texts: Iterable[Mapping[str, str]], directory: str) -> dict[str, str]:
     result: dict[str, str] = {}
     for text in texts:
         parsed = documents.parse(Path(text["file"]))
-        lists = [group_list for document in parsed for group_list in _lists(document, text["file"]) if group_list]
+        lists = [group_list for document in parsed for group_list in group_lists(document, text["file"]) if group_list]
         # A plain file is copied: parsing and dumping it would turn a label `page: yes` into `true`.
         plain = len(parsed) == 1 and "kind" not in parsed[0]
         for group_list in lists:
