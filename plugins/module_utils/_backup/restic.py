@@ -99,7 +99,8 @@ def format_time(seconds: float) -> str:
 
 def parse_time(text: str) -> float:
     """Convert an ISO 8601 time to Unix time, assuming UTC if it has no offset. Raises BackupError."""
-    normalized = re.sub(r"(\.\d{6})\d+", r"\1", text.strip()).replace("Z", "+00:00")  # restic reports nanoseconds
+    # restic reports nanoseconds without trailing zeros, and Python before 3.11 reads only three or six digits.
+    normalized = re.sub(r"\.\d+", lambda fraction: f"{fraction[0]:0<7.7}", text.strip()).replace("Z", "+00:00")
     try:
         parsed = datetime.fromisoformat(normalized)
     except ValueError:

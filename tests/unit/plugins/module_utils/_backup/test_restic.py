@@ -43,6 +43,11 @@ def test_choose_selects_the_latest_backup_or_by_id_or_time(selector: str, expect
     assert restic.choose(BACKUPS, selector) == expected
 
 
+@pytest.mark.parametrize(("fraction", "seconds"), [("", 0), (".5", 0.5), (".03125", 0.03125), (".250000999", 0.25)])
+def test_time_may_have_any_number_of_fractional_digits(fraction: str, seconds: float) -> None:
+    assert restic.parse_time(f"1970-01-01T00:00:01{fraction}Z") == 1 + seconds
+
+
 @pytest.mark.parametrize(
     ("available", "selector", "reason"),
     [
