@@ -163,9 +163,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._backup import r
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import hold, restore_lock
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import check_free_space, require
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import data, member, snapshot
+from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data, member, snapshot
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import restore as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 
 #: Free space that a member needs in addition to its data, in bytes.
 HEADROOM = 64 * 1024 * 1024
@@ -256,8 +255,8 @@ def run_step(params: dict[str, Any]) -> dict[str, Any]:
 
 def verify_key_count(params: dict[str, Any]) -> dict[str, Any]:
     """Verify that the server loaded every key of the backup. Raises Failed."""
-    with Access(params["ca"], params["user"], params["passwords"]).client(params["address"]) as client:
-        mismatch = rules.key_count_problem(client.call("INFO", "persistence"), params["count"])
+    output = cluster.access_from_params(params).call(params["address"], "INFO", "persistence")
+    mismatch = rules.key_count_problem(output, params["count"])
     if mismatch:
         previous_dir = f"{params['data_dir']}.before-{params['token']}"
         raise Failed(

@@ -65,11 +65,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, member, shards, users
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import state as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Refused, Unreachable
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Unreachable
 
 #: A function that plans changes from the live state, and a function that applies the plan.
 Reconciler = tuple[Callable[[Client], users.Plan], Callable[[Client, users.Plan], None]]

@@ -12,10 +12,10 @@ from __future__ import annotations
 import socket
 import ssl
 from collections.abc import Sequence
-from dataclasses import dataclass
-from types import TracebackType
-from typing import Any, Union
+from dataclasses import dataclass, field
+from typing import Any, BinaryIO, Union
 
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 Argument = Union[str, int]
@@ -23,10 +23,6 @@ Argument = Union[str, int]
 
 class Unreachable(Failed):
     """The server does not respond, or does not speak the Redis protocol."""
-
-
-class Refused(Failed):
-    """The server rejected the user name or password."""
 
 
 @dataclass(frozen=True)
@@ -37,45 +33,50 @@ class Error:
 
 
 @dataclass(frozen=True)
-class Server:
-    """Connection settings of a server.
+class Access:
+    """Connection settings for all servers and Sentinels.
 
-    ca: the file with the CAs that sign its certificate. name: the name that the certificate must match (defaults to
-    the host). timeout: in seconds, for every socket operation.
+    ca: the file with the CAs that sign their certificates. passwords: the candidates; a client uses the first one that
+    the server accepts. timeout: in seconds, for every socket operation. name: the name that a certificate must match
+    (defaults to the host).
     """
 
-    host: str
-    port: int
     ca: str
-    name: str = ""
+    user: str
+    passwords: Sequence[str] = field(repr=False)
     timeout: float = 5
+    name: str = ""
 
-    def __str__(self) -> str:
-        return f"{self.host}:{self.port}"
+    def client(self, address: str) -> Client:
+        """Return a client for the member or Sentinel at `host:port`."""
+        return Client(*split_address(address), self)
+
+    def call(self, address: str, *words: Argument) -> Any:
+        """Send one command on a connection of its own, as `Client.call` does."""
+        with self.client(address) as client:
+            return client.call(*words)
 
 
 class Client:
     """A connection that opens on the first command. Use it as a context manager to close it."""
 
-    def __init__(self, server: Server, user: str, passwords: Sequence[str]) -> None:
-        """Store the credentials. The client uses the first password that the server accepts."""
-        self.server, self.user, self.passwords = server, user, list(passwords)
-        self._stream: ssl.SSLSocket | None = None
-        self._rest = b""
+    def __init__(self, host: str, port: int, access: Access) -> None:
+        """Store the connection settings without connecting."""
+        self.host, self.port, self.access = host, port, access
+        self.server = f"{host}:{port}"
+        self._stream: tuple[socket.socket, BinaryIO] | None = None
 
     def __enter__(self) -> Client:
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_exception: object) -> None:
         self.close()
 
     def close(self) -> None:
         """Close the connection."""
-        if self._stream:
-            self._stream.close()
-        self._stream, self._rest = None, b""
+        for part in self._stream or ():
+            part.close()
+        self._stream = None
 
     def call(self, *words: Argument) -> Any:
         """Send one command and return its reply. Raises Unreachable, Refused, or Failed for an error reply."""
@@ -92,77 +93,72 @@ class Client:
 
     def call_unauthenticated(self, *words: Argument) -> Any:
         """Send a command without authenticating. A secured server returns an Error. Raises Unreachable."""
-        self._connect()
         return self._exchange([words])[0]
 
-    def _connect(self) -> None:
+    def _connect(self) -> tuple[socket.socket, BinaryIO]:
         try:
-            context = ssl.create_default_context(cafile=self.server.ca)
-            tcp_socket = socket.create_connection((self.server.host, self.server.port), self.server.timeout)
-            self._stream = context.wrap_socket(tcp_socket, server_hostname=self.server.name or self.server.host)
+            context = ssl.create_default_context(cafile=self.access.ca)
+            tcp_socket = socket.create_connection((self.host, self.port), self.access.timeout)
+            tls_socket = context.wrap_socket(tcp_socket, server_hostname=self.access.name or self.host)
         except (OSError, ValueError) as error:
             raise Unreachable(f"redis {self.server} is not responding: {error}") from error
+        self._stream = tls_socket, tls_socket.makefile("rb")
+        return self._stream
 
     def log_in(self) -> None:
         """Connect and authenticate. Raises Unreachable and Refused."""
         self._connect()
         message = "no password is available"
-        for password in self.passwords:
-            reply = self._exchange([("AUTH", self.user, password)])[0]
+        for password in self.access.passwords:
+            reply = self._exchange([("AUTH", self.access.user, password)])[0]
             if not isinstance(reply, Error):
                 return
             message = reply.text
         self.close()
-        bad_credentials = "WRONGPASS" in message or not self.passwords
+        bad_credentials = "WRONGPASS" in message or not self.access.passwords
         raise (Refused if bad_credentials else Unreachable)(
-            f"redis {self.server} did not authenticate {self.user}: {message}"
+            f"redis {self.server} did not authenticate {self.access.user}: {message}"
         )
-
-    def _require_stream(self) -> ssl.SSLSocket:
-        if self._stream is None:
-            raise OSError("the connection is closed")
-        return self._stream
 
     def _exchange(self, commands: Sequence[Sequence[Argument]]) -> list[Any]:
         try:
-            self._require_stream().sendall(b"".join(map(encode, commands)))
-            return [self._read_reply() for _ in commands]
+            writer, reader = self._stream or self._connect()
+            writer.sendall(b"".join(map(encode, commands)))
+            return [_read_reply(reader) for _ in commands]
         except (OSError, ValueError, IndexError) as error:
             self.close()
             raise Unreachable(f"redis {self.server} is not responding: {error}") from error
 
-    def _read_reply(self) -> Any:
-        line = self._read_line()
-        kind, rest = line[:1], line[1:]
-        if kind == b"+":
-            return rest.decode()
-        if kind == b"-":
-            return Error(rest.decode(errors="replace"))
-        if kind == b":":
-            return int(rest)
-        if kind == b"$":
-            return None if int(rest) < 0 else self._read_bulk(int(rest)).decode(errors="surrogateescape")
-        if kind == b"*":
-            return None if int(rest) < 0 else [self._read_reply() for _ in range(int(rest))]
-        raise ValueError(f"a reply that starts with {kind!r} is not a valid Redis reply")
 
-    def _fill_buffer(self) -> None:
-        chunk = self._require_stream().recv(1 << 16)
-        if not chunk:
-            raise OSError("the server closed the connection")
-        self._rest += chunk
+def _read_reply(reader: BinaryIO) -> Any:
+    line = _read(reader)
+    kind, rest = line[:1], line[1:]
+    if kind == b"+":
+        return rest.decode()
+    if kind == b"-":
+        return Error(rest.decode(errors="replace"))
+    if kind == b":":
+        return int(rest)
+    if kind == b"$":
+        return None if int(rest) < 0 else _read(reader, int(rest)).decode(errors="surrogateescape")
+    if kind == b"*":
+        return None if int(rest) < 0 else [_read_reply(reader) for _ in range(int(rest))]
+    raise ValueError(f"a reply that starts with {kind!r} is not a valid Redis reply")
 
-    def _read_line(self) -> bytes:
-        while b"\r\n" not in self._rest:
-            self._fill_buffer()
-        line, _, self._rest = self._rest.partition(b"\r\n")
-        return line
 
-    def _read_bulk(self, count: int) -> bytes:
-        while len(self._rest) < count + 2:
-            self._fill_buffer()
-        data, self._rest = self._rest[:count], self._rest[count + 2 :]
-        return data
+def _read(reader: BinaryIO, size: int = 0) -> bytes:
+    """Read `size` bytes of any kind and the rest of their line, and return them without the line ending."""
+    data = reader.read(size)
+    rest = reader.readline()
+    if not rest.endswith(b"\n"):
+        raise OSError("the server closed the connection")
+    return data + rest[:-2]
+
+
+def log_in(login: Login, host: str, user: str, password: str) -> None:
+    """Log in to one server, as the login check for Redis passwords."""
+    with Client(host, login.port, Access(login.ca, user, [password], 10, login.name)) as client:
+        client.log_in()
 
 
 def encode(words: Sequence[Argument]) -> bytes:
@@ -180,6 +176,11 @@ def parse_pairs(flat: Sequence[Any] | None) -> dict[str, Any]:
 def parse_info(text: str) -> dict[str, str]:
     """Parse the output of INFO."""
     return dict(line.split(":", 1) for line in text.splitlines() if ":" in line and not line.startswith("#"))
+
+
+def parse_fields(text: str, separator: str = ",") -> dict[str, str]:
+    """Parse `name=value` fields, such as a replica in INFO or a line of CLIENT LIST."""
+    return dict(part.split("=", 1) for part in text.split(separator) if "=" in part)
 
 
 def split_address(address: str) -> tuple[str, int]:

@@ -11,7 +11,8 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, access_from_params
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, parse_fields
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import access_from_params
 
 #: Tolerance in seconds for clock skew, and for connection ages, which Redis reports as integers.
 TOLERANCE = 1
@@ -30,7 +31,7 @@ def old_connections(text: str, now: float, since: Mapping[str, float]) -> list[s
     """Describe the connections opened before their user's cutoff. text: CLIENT LIST output. now: the server's time."""
     connections = []
     for line in text.splitlines():
-        client = dict(part.split("=", 1) for part in line.split(" ") if "=" in part)
+        client = parse_fields(line, " ")
         user = client.get("user", "")
         if user in since and int(client.get("age", 0)) > now - since[user] + TOLERANCE:
             name = f" ({client['name']})" if client.get("name") else ""

@@ -10,18 +10,17 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
-    Client,
+    Access,
     Error,
-    Server,
+    parse_fields,
     parse_info,
     parse_pairs,
-    split_address,
 )
 
 #: Options of every module that connects to a cluster, documented in the `redis` doc fragment.
@@ -39,21 +38,6 @@ OPTIONS: dict[str, Any] = {
 
 #: Maximum replication lag of a replica, in bytes.
 MAX_LAG = 1024 * 1024
-
-
-@dataclass(frozen=True)
-class Access:
-    """Connection settings for all members: the CA file, the user, the candidate passwords and a timeout in seconds."""
-
-    ca: str
-    user: str
-    passwords: Sequence[str] = field(repr=False)
-    timeout: float = 5
-
-    def client(self, address: str) -> Client:
-        """Return a client for the member or Sentinel at `host:port`."""
-        host, port = split_address(address)
-        return Client(Server(host, port, self.ca, timeout=self.timeout), self.user, self.passwords)
 
 
 @dataclass(frozen=True)
@@ -92,7 +76,6 @@ class Sentinel:
     epoch: int = 0
     others: int = 0
     replicas: tuple[str, ...] = ()
-    quorum: int = 0
     flags: str = ""
     unusable: str = ""
     error: str = ""
@@ -182,6 +165,11 @@ def access_from_params(params: Mapping[str, Any], timeout: float = 5) -> Access:
     return Access(params["ca"], params["user"], params["passwords"], timeout)
 
 
+def access_from_guard(guard: Mapping[str, Any], timeout: float = 5) -> Access:
+    """Build the connection settings from the `guard` option."""
+    return Access(guard["access"]["ca"], guard["access"]["user"], [guard["access"]["password"]], timeout)
+
+
 def query_from_params(params: Mapping[str, Any]) -> ClusterView:
     """Query all members and Sentinels listed in the module parameters."""
     return query_cluster(params["members"], params["sentinels"], params["cluster"], access_from_params(params, 3))
@@ -190,8 +178,7 @@ def query_from_params(params: Mapping[str, Any]) -> ClusterView:
 def query_member(name: str, address: str, access: Access) -> Member:
     """Query one member."""
     try:
-        with access.client(address) as client:
-            facts = parse_info(client.call("INFO"))
+        facts = parse_info(access.call(address, "INFO"))
     except Failed as error:
         return Member(name, address, error=str(error))
     return parse_member(name, address, facts)
@@ -204,7 +191,7 @@ def parse_member(name: str, address: str, facts: Mapping[str, str]) -> Member:
     attached = []
     for key, value in facts.items():
         if re.fullmatch(r"slave\d+", key):
-            fields = dict(part.split("=", 1) for part in value.split(",") if "=" in part)
+            fields = parse_fields(value)
             if fields.get("state") == "online":
                 attached.append(join_address(fields["ip"], fields["port"]))
     return Member(
@@ -241,7 +228,6 @@ def query_sentinel(name: str, address: str, cluster: str, access: Access) -> Sen
         epoch=int(facts.get("config-epoch", 0)),
         others=int(facts.get("num-other-sentinels", 0)),
         replicas=tuple(sorted(join_address(entry["ip"], entry["port"]) for entry in replica_entries)),
-        quorum=int(facts.get("quorum", 0)),
         flags=facts.get("flags", ""),
         unusable=quorum_reply.text if isinstance(quorum_reply, Error) else "",
     )

@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards_guard
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_pairs, split_address
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView, Member
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView, Member
 
 #: Milliseconds for which writes are paused during a switchover. They resume automatically if it fails.
 PAUSE_MS = 20000
@@ -130,19 +130,10 @@ class Adapter:
     units = frozenset(("redis-server.service",))
     leaders = False
 
-    def __init__(
-        self,
-        members: Mapping[str, str],
-        sentinels: Mapping[str, str],
-        name: str,
-        access: Access,
-        *,
-        limit: int = cluster.MAX_LAG,
-        clock: Clock = REAL,
-    ) -> None:
-        """Store the connection settings. name: the cluster name."""
-        self.members, self.sentinels, self.name = dict(members), dict(sentinels), name
-        self.access, self.limit, self.clock = access, limit, clock
+    def __init__(self, guard: Mapping[str, Any]) -> None:
+        """Take the connection settings from the `guard` option. `name` is the cluster name."""
+        self.members, self.sentinels, self.name = guard["members"], guard["sentinels"], guard["cluster"]
+        self.access, self.limit = cluster.access_from_guard(guard, 3), guard["lag"]
 
     def load(self) -> State:
         """Query all servers and Sentinels."""
@@ -190,15 +181,14 @@ class Adapter:
 
     def _priority_problem(self, name: str) -> str:
         for sentinel, address in self.sentinels.items():
-            with self.access.client(address) as client:
-                replicas = [parse_pairs(entry) for entry in client.call("SENTINEL", "REPLICAS", self.name)]
+            replicas = [parse_pairs(entry) for entry in self.access.call(address, "SENTINEL", "REPLICAS", self.name)]
             priorities = {cluster.join_address(one["ip"], one["port"]): str(one["slave-priority"]) for one in replicas}
             if priorities.get(self.members[name]) != "1":
                 return f"the Sentinel of {sentinel} has not seen the new priority of {name}"
         return ""
 
     def _wait_for(self, check: Callable[[], str], seconds: float) -> None:
-        reason = until(check, seconds, 0.1, self.clock)
+        reason = until(check, seconds, 0.1)
         if reason:
             raise Failed(reason)
 
@@ -218,24 +208,9 @@ class Adapter:
         errors = []
         for address in self.sentinels.values():
             try:
-                with self.access.client(address) as sentinel:
-                    sentinel.call("SENTINEL", "FAILOVER", self.name)
+                self.access.call(address, "SENTINEL", "FAILOVER", self.name)
             except Failed as error:
                 errors.append(str(error))
             else:
                 return
         raise Failed(f"no Sentinel started a failover: {'; '.join(errors)}")
-
-
-def create_adapter(params: Mapping[str, Any]) -> Adapter:
-    """Create the Sentinel adapter from the `guard` option."""
-    return Adapter(params["members"], params["sentinels"], params["cluster"], _access(params), limit=params["lag"])
-
-
-def create_shards_adapter(params: Mapping[str, Any]) -> shards_guard.Adapter:
-    """Create the Redis Cluster adapter from the `guard` option."""
-    return shards_guard.Adapter(params["members"], params["zones"], _access(params), limit=params["lag"])
-
-
-def _access(params: Mapping[str, Any]) -> Access:
-    return Access(params["access"]["ca"], params["access"]["user"], [params["access"]["password"]], 3)

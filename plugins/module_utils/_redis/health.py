@@ -10,8 +10,8 @@ from collections.abc import Mapping
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, Error
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView
 
 #: TTL of the probe key, in seconds.
 PROBE_TTL = 60
@@ -84,9 +84,8 @@ def discover(sentinels: Mapping[str, str], name: str, access: Access) -> str:
     reasons = []
     for address in sentinels.values():
         try:
-            with access.client(address) as client:
-                host, port = client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name)
-                return cluster.join_address(host, port)
+            host, port = access.call(address, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", name)
+            return cluster.join_address(host, port)
         except (Failed, TypeError) as error:
             reasons.append(str(error))
     raise Failed(f"no Sentinel reports a primary: {'; '.join(reasons)}")
@@ -112,8 +111,7 @@ def probe(reading: ClusterView, name: str, address: str, access: Access) -> list
         )
     for member in reading.members.values():
         try:
-            with access.client(member.address) as client:
-                actual = client.call("GET", key)
+            actual = access.call(member.address, "GET", key)
         except Failed as error:
             problems.append(f"{member.name}: {error}")
             continue
@@ -128,8 +126,8 @@ def check_authentication(addresses: Mapping[str, str], access: Access) -> list[s
     for label, address in addresses.items():
         client = access.client(address)
         try:
-            with Client(client.server, "", ()) as anonymous:
-                reply = anonymous.call_unauthenticated("PING")
+            with client:
+                reply = client.call_unauthenticated("PING")
         except Failed:
             continue
         if not isinstance(reply, Error):

@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import guard, logins, status
+from ansible_collections.holdfast.platform.plugins.module_utils._redis import client, guard, shards_guard, status
 
 HOOKS = Hooks(
-    guards={"redis": guard.create_adapter, "redis_shards": guard.create_shards_adapter},
+    guards={"redis": guard.Adapter, "redis_shards": shards_guard.Adapter},
     statuses={"redis": status.report, "redis_shards": status.report},
-    logins={"redis": logins.log_in},
+    logins={"redis": client.log_in},
 )

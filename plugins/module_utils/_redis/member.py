@@ -19,17 +19,18 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
 from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
+    Access,
     Client,
-    Refused,
     Unreachable,
     parse_info,
     split_address,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView
 
 MEMBER = "member"  # has data, which determines its role
 JOINABLE = "joinable"  # has no data, and there is a live primary
@@ -208,8 +209,7 @@ def login_state(access: Access, address: str, *, runs: bool) -> str:
     if not runs:
         return "down"
     try:
-        with access.client(address) as client:
-            client.call("PING")
+        access.call(address, "PING")
     except Refused:
         return "no"
     except Failed:

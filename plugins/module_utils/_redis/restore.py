@@ -23,8 +23,8 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner i
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data, shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_info, split_address
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access, ClusterView
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, parse_info, split_address
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.snapshot import coverage_problem
 
 NODES = "nodes.conf"
@@ -212,8 +212,7 @@ def reset_sentinels(reading: ClusterView, name: str, address: str, cluster_name:
     remaining: Mapping[str, str] = {peer.name: peer.address for peer in reading.sentinels.values() if peer.name != name}
     servers = {peer.name: peer.address for peer in reading.members.values() if peer.name != name}
     for sentinel in stale:
-        with access.client(remaining[sentinel]) as client:
-            client.call("SENTINEL", "RESET", cluster_name)
+        access.call(remaining[sentinel], "SENTINEL", "RESET", cluster_name)
 
         def discovery_problem(sentinel: str = sentinel) -> str:
             view = cluster.query_sentinel(sentinel, remaining[sentinel], cluster_name, access)

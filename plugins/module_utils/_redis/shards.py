@@ -18,13 +18,13 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
+    Access,
     Argument,
     Client,
     Error,
     parse_info,
     split_address,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 
 SLOTS = 16384
 #: With fewer primaries, losing one also loses the majority (cluster specification, Failure detection).
@@ -67,7 +67,6 @@ class Node:
     offset: int = 0
     keys: int = 0
     state: str = "ok"
-    facts: Mapping[str, str] = field(default_factory=dict, repr=False)
     error: str = ""
 
     @property
@@ -499,15 +498,13 @@ def query_node(name: str, zone: str, address: str, access: Access) -> Node:
         offset=int(facts.get("slave_repl_offset" if replica else "master_repl_offset", 0)),
         keys=replies[2] if isinstance(replies[2], int) else 0,
         state=parse_info(replies[3]).get("cluster_state", "") if not isinstance(replies[3], Error) else "unknown",
-        facts=facts,
     )
 
 
 def apply_steps(reading: ClusterView, planned: Collection[Step], access: Access) -> None:
     """Send each step's command to its member. Raises Failed."""
     for step in planned:
-        with access.client(reading.nodes[step.node].address) as client:
-            client.call(*step.command)
+        access.call(reading.nodes[step.node].address, *step.command)
 
 
 def plan_removal(reading: ClusterView, name: str, address: str) -> list[Step]:

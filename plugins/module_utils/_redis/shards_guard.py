@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import Access
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import ClusterView, Node
 
 #: Switchover timeout in seconds. Writes to the shard pause for at most 5 s, then resume automatically.
@@ -93,18 +93,10 @@ class Adapter:
     #: Every shard has its own primary, so primaries do not wait for each other.
     leaders = True
 
-    def __init__(
-        self,
-        members: Mapping[str, str],
-        zones: Mapping[str, str],
-        access: Access,
-        *,
-        limit: int = cluster.MAX_LAG,
-        clock: Clock = REAL,
-    ) -> None:
-        """Store the connection settings."""
-        self.members, self.zones, self.access = dict(members), dict(zones), access
-        self.limit, self.clock = limit, clock
+    def __init__(self, guard: Mapping[str, Any]) -> None:
+        """Take the connection settings from the `guard` option."""
+        self.members, self.zones = guard["members"], guard["zones"]
+        self.access, self.limit = cluster.access_from_guard(guard, 3), guard["lag"]
 
     def load(self) -> State:
         """Query all servers."""
@@ -117,13 +109,12 @@ class Adapter:
         """
 
         def request_failover() -> str:
-            with self.access.client(self.members[successor]) as client:
-                client.call("CLUSTER", "FAILOVER")
-            return until(promotion_problem, SWITCHOVER_TIMEOUT / 3, 0.2, self.clock)
+            self.access.call(self.members[successor], "CLUSTER", "FAILOVER")
+            return until(promotion_problem, SWITCHOVER_TIMEOUT / 3, 0.2)
 
         def promotion_problem() -> str:
             return "" if self.load().is_leader(successor) else f"{successor} did not take over the slots of {name}"
 
-        reason = until(request_failover, SWITCHOVER_TIMEOUT, 1, self.clock)
+        reason = until(request_failover, SWITCHOVER_TIMEOUT, 1)
         if reason:
             raise Failed(reason)

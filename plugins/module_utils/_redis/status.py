@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_info
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_fields, parse_info
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
 
 
@@ -26,7 +26,7 @@ def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharde
         problems.append("the link to the primary is down")
     names, lags = {address: name for name, address in members.items()}, {}
     for number in range(int(facts.get("connected_slaves", 0))):
-        replica = dict(part.split("=", 1) for part in facts.get(f"slave{number}", "").split(",") if "=" in part)
+        replica = parse_fields(facts.get(f"slave{number}", ""))
         if name := names.get(cluster.join_address(replica.get("ip", ""), replica.get("port"))):
             lags[name] = max(0, int(facts["master_repl_offset"]) - int(replica["offset"]))
     return Report(
@@ -36,9 +36,8 @@ def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharde
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Query the server's status. Raises Failed."""
-    access = cluster.Access(guard["access"]["ca"], guard["access"]["user"], [guard["access"]["password"]])
     sharded = guard["kind"] == "redis_shards"
-    with access.client(guard["members"][guard["name"]]) as client:
+    with cluster.access_from_guard(guard).client(guard["members"][guard["name"]]) as client:
         facts = parse_info(client.call("INFO"))
         if facts.get("loading", "0") != "0":
             return down("loading its data")

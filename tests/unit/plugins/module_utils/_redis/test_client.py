@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import client as redis
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import state, users
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Error, Server
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, Error
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Monitor
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.users import DEFAULT, User
 
@@ -152,14 +152,26 @@ def test_new_sentinel_starts_monitoring_and_requires_a_primary() -> None:
 
 def test_resp_replies_are_parsed_and_a_closed_connection_fails() -> None:
     client_socket, server_socket = socket.socketpair()
-    client = Client(Server("h", 1, "/ca"), "me", ["x"])
-    client._stream = client_socket
+    client = Access("/ca", "me", ["x"]).client("h:1")
+    client._stream = client_socket, client_socket.makefile("rb")
     server_socket.sendall(b"+OK\r\n-ERR no\r\n:-3\r\n$-1\r\n$5\r\na\r\nb\x80\r\n*2\r\n$1\r\nx\r\n*0\r\n")
     assert client.pipeline([("X", 1)] * 6) == ["OK", Error("ERR no"), -3, None, "a\r\nb\udc80", ["x", []]]
     assert server_socket.recv(18) == b"*2\r\n$1\r\nX\r\n$1\r\n1\r\n"
     server_socket.close()
     with pytest.raises(redis.Unreachable, match="h:1 is not responding"):
         client.call("PING")
+
+
+@pytest.mark.parametrize("reply", [b"", b"+OK", b":12\r", b"$5\r\nab\r\n", b"$2\r\nab", b"*2\r\n:1\r\n"])
+def test_truncated_reply_is_not_taken_for_a_value(reply: bytes) -> None:
+    client_socket, server_socket = socket.socketpair()
+    client = Access("/ca", "me", ["x"]).client("h:1")
+    client._stream = client_socket, client_socket.makefile("rb")
+    with server_socket:
+        server_socket.sendall(reply)
+        server_socket.shutdown(socket.SHUT_WR)
+        with pytest.raises(redis.Unreachable, match="the server closed the connection"):
+            client.call("PING")
 
 
 @pytest.mark.parametrize(("text", "parts"), [("10.0.0.1:6379", ("10.0.0.1", 6379)), ("[::1]:1", ("::1", 1))])

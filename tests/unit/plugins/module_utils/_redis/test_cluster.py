@@ -39,7 +39,6 @@ def sentinel(name: str, **changes: Any) -> Sentinel:
         epoch=3,
         others=2,
         replicas=(HOSTS["b"], HOSTS["c"]),
-        quorum=2,
         flags="master",
     )
     return replace(healthy, **changes)
