@@ -101,55 +101,51 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import cl
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as rules
 
 
-def prepare_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    """Determine the host's membership status, and write the missing files."""
-    if params["topology"] == "cluster":
-        return prepare_shard_member(params, check=check)
-    reading = cluster.query_from_params(params)
-    access = cluster.access_from_params(params)
-    units = member.read_units([params["units"][component] for component in ("server", "sentinel")])
-    running = {component: unit.is_running for component, unit in zip(("server", "sentinel"), units)}
-    directories = {component: Path(path) for component, path in params["directories"].items()}
-    has_data = rules.has_data(directories["server"])
-    states = {
-        component: rules.login_state(access, params["here"][component], runs=running[component])
-        for component in directories
-    }
-    status = (
-        rules.UNFORMED
-        if params["reinitialize"]
-        else rules.membership_status(reading, params["name"], has_data=has_data)
-    )
-    files = rules.initial_files(
-        status,
-        reading,
-        own=params["members"][params["name"]],
-        watch=rules.monitor_from_params(params),
-        **directories,
-        texts={
-            component: users.render_acl_file(users.from_params(params["users"], sentinel=component == "sentinel"))
-            for component in directories
-        },
-        states=states,
-        primary=params["members"][params["primary"]] if params["primary"] else "",
-    )
-    monitored = rules.monitored_primary(directories["sentinel"] / rules.SENTINEL, params["cluster"])
-    reachable = states["server"] == "yes" and not params["reinitialize"]
-    converted = (
-        not check and reachable and rules.switch_persistence(access, params["here"]["server"], data.read_settings())
-    )
+def read_processes(params: dict[str, Any], *components: str) -> dict[str, rules.Process]:
+    """Read the state of this host's `server` or `sentinel`."""
+    access, processes = cluster.access_from_params(params), {}
+    for component, unit in zip(components, member.read_units([params["units"][name] for name in components])):
+        acl = users.render_acl_file(users.from_params(params["users"], sentinel=component == "sentinel"))
+        state = rules.login_state(access, params["here"][component], runs=unit.is_running)
+        processes[component] = rules.Process(Path(params["directories"][component]), acl, state)
+    return processes
+
+
+def write(
+    params: dict[str, Any], processes: dict[str, rules.Process], files: dict[Path, str], *, check: bool
+) -> dict[str, Any]:
+    """Switch a running server's persistence format if needed, write the files, and report the changes."""
+    converted = False
     if not check:
+        if processes["server"].state == "yes" and not params["reinitialize"]:
+            access = cluster.access_from_params(params)
+            converted = rules.switch_persistence(access, params["here"]["server"], data.read_settings())
         rules.write_files(files, params["owner"])
-    changed = {
-        component for component, directory in directories.items() if any(path.parent == directory for path in files)
-    }
+    directories = {path.parent for path in files}
+    affected = [component for component, process in processes.items() if process.directory in directories]
     return {
         "changed": bool(files) or converted,
+        "written": sorted(map(str, files)),
+        "effects": {params["units"][component]: "restart" for component in sorted(affected)},
+    }
+
+
+def prepare_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    """Determine the host's membership status, and write the missing files."""
+    name, addresses = params["name"], params["members"]
+    reading = cluster.query_from_params(params)
+    has_data = rules.has_data(Path(params["directories"]["server"]))
+    processes = read_processes(params, "server", "sentinel")
+    status = rules.UNFORMED if params["reinitialize"] else rules.membership_status(reading, name, has_data=has_data)
+    primary = addresses[params["primary"]] if params["primary"] else ""
+    watch = rules.monitor_from_params(params)
+    files = rules.initial_files(status, reading, processes, addresses[name], watch, primary=primary)
+    monitored = rules.monitored_primary(processes["sentinel"].directory / rules.SENTINEL, params["cluster"])
+    return {
+        **write(params, processes, files, check=check),
         "standing": status,
         "candidate": reading.name_of(rules.initial_primary(reading, monitored)),
-        "primary": reading.name_of(cluster.live_primary(reading)),
-        "written": rules.sorted_paths(list(files)),
-        "effects": {params["units"][component]: "restart" for component in sorted(changed)},
+        "primary": cluster.primary_name(reading),
         "pending": False,
     }
 
@@ -157,44 +153,21 @@ def prepare_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
 def prepare_shard_member(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Prepare a Redis Cluster node. Raises Failed if these members cannot form a cluster."""
     reading = shards.query_from_params(params)
-    unit = params["units"]["server"]
-    directory = Path(params["directories"]["server"])
-    has_data = rules.has_data(directory)
-    access, local_address = cluster.access_from_params(params), params["here"]["server"]
-    state = rules.login_state(access, local_address, runs=member.read_units([unit])[0].is_running)
+    has_data = rules.has_data(Path(params["directories"]["server"]))
+    processes = read_processes(params, "server")
     any_reachable = bool(reading.reachable) and not params["reinitialize"]
     status = rules.shard_membership_status(has_data=has_data, answered=any_reachable)
     bootstrapping = not has_data and not reading.primaries
     candidate = shards.initial_primaries(params["zones"], params["replicas"])[0] if bootstrapping else ""
-    files = rules.initial_shard_files(
-        status,
-        directory,
-        own=params["members"][params["name"]],
-        text=users.render_acl_file(users.from_params(params["users"])),
-        state=state,
-        primary=params["primary"],
-    )
-    converted = (
-        not check
-        and state == "yes"
-        and not params["reinitialize"]
-        and rules.switch_persistence(access, local_address, data.read_settings())
-    )
-    if not check:
-        rules.write_files(files, params["owner"])
+    own, watch = params["members"][params["name"]], rules.monitor_from_params(params)
+    standalone = cluster.ClusterView({}, {})  # every node starts as its own primary
+    files = rules.initial_files(status, standalone, processes, own, watch, primary=own if params["primary"] else "")
+    result = write(params, processes, files, check=check)
     try:
         pending = bool(files or shards.next_steps(reading, params["replicas"]) or shards.convergence_problems(reading))
     except Failed:
         pending = True
-    return {
-        "changed": bool(files) or converted,
-        "standing": status,
-        "candidate": candidate,
-        "primary": "",
-        "written": rules.sorted_paths(list(files)),
-        "effects": {unit: "restart"} if files else {},
-        "pending": pending,
-    }
+    return {**result, "standing": status, "candidate": candidate, "primary": "", "pending": pending}
 
 
 def main() -> None:
@@ -211,9 +184,10 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
+    prepare = prepare_shard_member if module.params["topology"] == "cluster" else prepare_member
     try:
         queried = not module.check_mode or Path(module.params["ca"]).exists()
-        module.exit_json(asked=queried, **prepare_member(module.params, check=module.check_mode))
+        module.exit_json(asked=queried, **prepare(module.params, check=module.check_mode))
     except Failed as error:
         module.fail_json(msg=str(error))
 

@@ -125,6 +125,11 @@ def live_primary(reading: ClusterView) -> str:
     return next(iter(primaries), "")
 
 
+def primary_name(reading: ClusterView) -> str:
+    """Return the name of the member that `live_primary` finds."""
+    return reading.name_of(live_primary(reading))
+
+
 def lag(reading: ClusterView, member: Member) -> int:
     """Return a member's replication lag in bytes."""
     primary_offset = max((other.offset for other in reading.members.values() if other.role == "master"), default=0)

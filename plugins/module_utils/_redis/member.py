@@ -12,7 +12,7 @@ from __future__ import annotations
 import hashlib
 import re
 import shlex
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -213,7 +213,7 @@ def login_state(access: Access, address: str, *, runs: bool) -> str:
     except Refused:
         return "no"
     except Failed:
-        return "yes"
+        pass
     return "yes"
 
 
@@ -254,83 +254,60 @@ def _switch_persistence(client: Client, *, appends: bool) -> bool:
     return changes
 
 
-def write_private_file(path: Path, text: str, owner: str) -> None:
-    """Atomically write a file that only its owner can read. Raises Failed."""
-    try:
-        make_directory(path.parent, owner)
-        with as_owner(path.parent):
-            durable.write(path, text, 0o600)
-    except (OSError, KeyError) as error:
-        raise Failed(f"{path}: cannot be written: {error}") from error
+@dataclass(frozen=True)
+class Process:
+    """This host's server or Sentinel. acl: the text of its ACL file. state: the result of `login_state`."""
+
+    directory: Path
+    acl: str
+    state: str
 
 
 def initial_files(
-    where: str,
-    reading: ClusterView,
-    *,
-    own: str,
-    watch: Monitor,
-    server: Path,
-    sentinel: Path,
-    texts: Mapping[str, str],
-    states: Mapping[str, str],
-    primary: str = "",
+    status: str, reading: ClusterView, processes: Mapping[str, Process], own: str, watch: Monitor, *, primary: str = ""
 ) -> dict[Path, str]:
     """Return the files to write, with their content.
 
-    where: this host's membership status. own: its address. texts, states: the ACL file and the result of `login_state`
-    for `server` and `sentinel`. primary: the primary of a cluster that is being bootstrapped. Raises Failed if the
-    Sentinel needs a file and the primary is unknown.
-    """
-    files: dict[Path, str] = {}
-    if where == UNFORMED and not primary:
-        return files
-    leader = primary or cluster.live_primary(reading)
-    if where != MEMBER or not (server / SERVER).exists():
-        files[server / SERVER] = server_file(leader or own, own)
-        files[server / FIRST_START] = ""
-    elif states["server"] == "down" and leader not in ("", own):
-        files[server / SERVER] = server_file(leader, own)  # the primary may have changed while it was stopped
-    # After a bootstrap or restore, the primary that the Sentinel monitored before is obsolete.
-    reinitialize = where == UNFORMED and states["sentinel"] == "down"
-    file = sentinel / SENTINEL
-    if not file.exists() or (reinitialize and monitored_primary(file, watch.cluster) != leader):
-        if not leader:
-            raise Failed(
-                f"{watch.name}: its Sentinel configuration is missing, and there is no primary to monitor; rerun"
-            )
-        files[file] = sentinel_file(watch, leader)
-    for component, directory in (("server", server), ("sentinel", sentinel)):
-        # A running process maintains its own ACL file, so write it only if the process is down or rejects all logins.
-        if states[component] != "yes" or not (directory / USERS).exists():
-            files[directory / USERS] = texts[component]
-    return files
-
-
-def initial_shard_files(
-    status: str, server: Path, *, own: str, text: str, state: str, primary: str = ""
-) -> dict[Path, str]:
-    """Return the files to write for a Redis Cluster node, which starts standalone and is assigned to a shard later.
-
-    text: the ACL file. state: the result of `login_state`. primary: empty until the cluster can be bootstrapped.
+    status: this host's membership status. own: its address. processes: its `server` and `sentinel`; a Redis Cluster
+    node has only a server, which starts standalone and is assigned to a shard later. primary: the primary of a cluster
+    that is being bootstrapped. Raises Failed if the Sentinel needs a file and the primary is unknown.
     """
     files: dict[Path, str] = {}
     if status == UNFORMED and not primary:
         return files
-    if status != MEMBER or not (server / SERVER).exists():
-        files[server / SERVER] = server_file(own, own)
-        files[server / FIRST_START] = ""
-    if state != "yes" or not (server / USERS).exists():
-        files[server / USERS] = text
+    leader = primary or cluster.live_primary(reading)
+    server = processes["server"]
+    if status != MEMBER or not (server.directory / SERVER).exists():
+        files[server.directory / SERVER] = server_file(leader or own, own)
+        files[server.directory / FIRST_START] = ""
+    elif server.state == "down" and leader not in ("", own):
+        files[server.directory / SERVER] = server_file(leader, own)  # the primary may have changed while it was stopped
+    if sentinel := processes.get("sentinel"):
+        # After a bootstrap or restore, the primary that the Sentinel monitored before is obsolete.
+        reinitialize = status == UNFORMED and sentinel.state == "down"
+        file = sentinel.directory / SENTINEL
+        if not file.exists() or (reinitialize and monitored_primary(file, watch.cluster) != leader):
+            if not leader:
+                raise Failed(
+                    f"{watch.name}: its Sentinel configuration is missing, and there is no primary to monitor; rerun"
+                )
+            files[file] = sentinel_file(watch, leader)
+    for process in processes.values():
+        # A running process maintains its own ACL file, so write it only if the process is down or rejects all logins.
+        if process.state != "yes" or not (process.directory / USERS).exists():
+            files[process.directory / USERS] = process.acl
     return files
 
 
 def write_files(files: Mapping[Path, str], owner: str) -> None:
-    """Write the files. The server's configuration is last, because it cannot start without it. Raises Failed."""
+    """Atomically write files that only their owner can read. Raises Failed.
+
+    The server's configuration is last, because it cannot start without it.
+    """
     for path, text in sorted(files.items(), key=lambda item: item[0].name == SERVER):
-        write_private_file(path, text, owner)
-
-
-def sorted_paths(files: Sequence[Path]) -> list[str]:
-    """Return the paths as sorted strings."""
-    return sorted(str(path) for path in files)
+        try:
+            make_directory(path.parent, owner)
+            with as_owner(path.parent):
+                durable.write(path, text, 0o600)
+        except (OSError, KeyError) as error:
+            raise Failed(f"{path}: cannot be written: {error}") from error

@@ -240,15 +240,16 @@ def test_empty_host_cannot_join_without_a_primary() -> None:
 
 
 WATCH = seed.Monitor("lab", "c", 2, 5000, 30000, "sentinel", "secret")
-DIRECTORIES = {"server": Path("/s"), "sentinel": Path("/w")}
-ACL_FILES = {"server": "user x\n", "sentinel": "user y\n"}
 
 
-def seeds(membership: str, observed: ClusterView, primary: str = "", **states: str) -> dict[Path, str]:
-    known = {"server": "down", "sentinel": "down"} | states
-    return seed.initial_files(
-        membership, observed, own=HOSTS["c"], watch=WATCH, **DIRECTORIES, texts=ACL_FILES, states=known, primary=primary
-    )
+def seeds(
+    membership: str, observed: ClusterView, primary: str = "", directory: Path | None = None, **states: str
+) -> dict[Path, str]:
+    processes = {
+        "server": seed.Process(directory or Path("/s"), "user x\n", states.get("server", "down")),
+        "sentinel": seed.Process(directory or Path("/w"), "user y\n", states.get("sentinel", "down")),
+    }
+    return seed.initial_files(membership, observed, processes, HOSTS["c"], WATCH, primary=primary)
 
 
 def test_initial_files_are_generated_for_bootstrap_and_join() -> None:
@@ -276,16 +277,7 @@ def test_stopped_sentinel_is_repointed_only_on_reinitialization(
 ) -> None:
     file = tmp_path / "sentinel.conf"
     file.write_text("sentinel monitor lab 10.0.0.2 6379 2\n")
-    arguments: dict[str, Any] = {
-        "own": HOSTS["c"],
-        "watch": WATCH,
-        "server": tmp_path,
-        "sentinel": tmp_path,
-        "texts": ACL_FILES,
-    }
-    result = seed.initial_files(
-        membership, HEALTHY, **arguments, states={"server": "down", "sentinel": state}, primary=HOSTS["a"]
-    )
+    result = seeds(membership, HEALTHY, HOSTS["a"], tmp_path, sentinel=state)
     assert ("sentinel monitor lab 10.0.0.1 6379 2\n" in result.get(file, "")) is repointed
 
 
@@ -304,8 +296,9 @@ def test_initial_files_of_a_sharded_member_depend_on_its_state(
     if has_data:
         (tmp_path / "server.conf").touch()
     membership = seed.shard_membership_status(has_data=has_data, answered=answered)
-    result = seed.initial_shard_files(
-        membership, tmp_path, own=HOSTS["a"], text="user x\n", state="down", primary=primary
+    processes = {"server": seed.Process(tmp_path, "user x\n", "down")}
+    result = seed.initial_files(
+        membership, ClusterView({}, {}), processes, HOSTS["a"], WATCH, primary=HOSTS.get(primary, "")
     )
     assert membership == standing
     assert sorted(path.name for path in result) == written
@@ -314,14 +307,11 @@ def test_initial_files_of_a_sharded_member_depend_on_its_state(
 def test_config_files_of_a_running_member_are_not_overwritten(tmp_path: Path) -> None:
     for name in ("server.conf", "sentinel.conf", "users.acl"):
         (tmp_path / name).touch()
-    directories = {"server": tmp_path, "sentinel": tmp_path}
-    arguments: dict[str, Any] = {"own": HOSTS["c"], "watch": WATCH, **directories, "texts": ACL_FILES}
-    running = {"server": "yes", "sentinel": "yes"}
-    assert seed.initial_files(seed.MEMBER, HEALTHY, **arguments, states=running) == {}
-    assert seed.initial_files(seed.MEMBER, ALL_DOWN, **arguments, states=running) == {}
-    stale = seed.initial_files(seed.MEMBER, HEALTHY, **arguments, states=running | {"server": "no"})
+    assert seeds(seed.MEMBER, HEALTHY, "", tmp_path, server="yes", sentinel="yes") == {}
+    assert seeds(seed.MEMBER, ALL_DOWN, "", tmp_path, server="yes", sentinel="yes") == {}
+    stale = seeds(seed.MEMBER, HEALTHY, "", tmp_path, server="no", sentinel="yes")
     assert stale == {tmp_path / "users.acl": "user x\n"}
-    stopped = seed.initial_files(seed.MEMBER, HEALTHY, **arguments, states=running | {"server": "down"})
+    stopped = seeds(seed.MEMBER, HEALTHY, "", tmp_path, server="down", sentinel="yes")
     assert stopped[tmp_path / "server.conf"].endswith("replicaof 10.0.0.1 6379\n")
     assert sorted(path.name for path in stopped) == ["server.conf", "users.acl"]
 
