@@ -59,7 +59,7 @@ primary:
   returned: always
 """
 
-from collections.abc import Callable
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -70,10 +70,17 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, member, shards, users
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import state as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Unreachable
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Unreachable, parse_pairs
 
-#: A function that plans changes from the live state, and a function that applies the plan.
-Reconciler = tuple[Callable[[Client], users.Plan], Callable[[Client, users.Plan], None]]
+
+def plans(client: Client, component: str, given: dict[str, Any], reading: cluster.ClusterView) -> Iterator[users.Plan]:
+    """Query the running `server` or `sentinel`, and plan the changes to its users, then those to its settings."""
+    yield users.diff_users(client, users.from_params(given["users"], sentinel=component == "sentinel"))
+    if component == "server":
+        yield rules.plan_settings(given["settings"], parse_pairs(client.call("CONFIG", "GET", "*")))
+    else:
+        file = Path(given["directories"]["sentinel"]) / member.SENTINEL
+        yield rules.diff_monitoring(client, member.monitor_from_params(given), file, reading)
 
 
 def reconcile(given: dict[str, Any], *, check: bool) -> list[str]:
@@ -81,29 +88,13 @@ def reconcile(given: dict[str, Any], *, check: bool) -> list[str]:
     uses_sentinel = given["topology"] == "sentinel"
     reading = cluster.query_from_params(given) if uses_sentinel else cluster.ClusterView({}, {})
     access = cluster.access_from_params(given, 10)
-    sentinel_file = Path(given["directories"]["sentinel"]) / member.SENTINEL
-    reconcilers: dict[str, list[Reconciler]] = {
-        "server": [
-            (lambda c: users.diff_users(c, users.from_params(given["users"])), users.apply_plan),
-            (lambda c: rules.diff_settings(c, given["settings"]), rules.apply_plan),
-        ],
-    }
-    if uses_sentinel:
-        reconcilers["sentinel"] = [
-            (lambda c: users.diff_users(c, users.from_params(given["users"], sentinel=True)), users.apply_plan),
-            (
-                lambda c: rules.diff_monitoring(c, member.monitor_from_params(given), sentinel_file, reading),
-                rules.apply_plan,
-            ),
-        ]
     steps: list[str] = []
-    for component, pairs in reconcilers.items():
+    for component in ("server", "sentinel") if uses_sentinel else ("server",):
         try:
             with access.client(given["here"][component]) as client:
-                for diff, apply in pairs:
-                    plan = diff(client)
+                for plan in plans(client, component, given, reading):
                     if not check:
-                        apply(client, plan)
+                        plan.apply(client)
                     steps += [f"{component}: {description}" for description in plan.descriptions]
         except (Unreachable, Refused) as error:
             if not check:
@@ -136,10 +127,7 @@ def main() -> None:
             reason = until(lambda: readiness_problem(params), params["timeout"])
             if reason:
                 module.fail_json(msg=f"redis: not in service after {params['timeout']} s: {reason}", steps=steps)
-        leader = ""
-        if params["topology"] == "sentinel":
-            reading = cluster.query_from_params(params)
-            leader = reading.name_of(cluster.live_primary(reading))
+        leader = cluster.primary_name(cluster.query_from_params(params)) if params["topology"] == "sentinel" else ""
     except Failed as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=bool(steps), steps=steps, primary=leader)

@@ -16,7 +16,6 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as seed
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
     Argument,
     Client,
@@ -24,7 +23,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
     parse_pairs,
     split_address,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Monitor
+from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Monitor, read_sentinel_credentials
 from ansible_collections.holdfast.platform.plugins.module_utils._redis.users import Plan
 
 #: Size units, as defined in redis.conf.
@@ -60,6 +59,10 @@ def is_equivalent(key: str, wanted: str, live: str) -> bool:
     return wanted == live
 
 
+def _describe(key: str, old: str | None, new: str) -> str:
+    return f"{key} changed" if key in SECRET else f"{key}: {old!r} -> {new!r}"
+
+
 def plan_settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
     """Plan the CONFIG SET command. live: the result of CONFIG GET. Raises Failed for an unknown setting."""
     unknown = sorted(set(wanted) - set(live))
@@ -70,9 +73,7 @@ def plan_settings(wanted: Mapping[str, Any], live: Mapping[str, str]) -> Plan:
     }
     if not changed:
         return Plan()
-    descriptions = [
-        f"{key} changed" if key in SECRET else f"{key}: {live[key]!r} -> {value!r}" for key, value in changed.items()
-    ]
+    descriptions = [_describe(key, live[key], value) for key, value in changed.items()]
     return Plan([("CONFIG", "SET", *(word for pair in changed.items() for word in pair))], descriptions)
 
 
@@ -94,43 +95,23 @@ def plan_monitoring(watch: Monitor, reported: Mapping[str, str] | None, file: Ma
         commands.append(("SENTINEL", "MONITOR", watch.cluster, host, port, watch.quorum))
         descriptions.append(f"started monitoring {watch.cluster}")
     current = {**file, **(reported or {})}
-    for key, value in watch.settings.items():
-        if current.get(key) != value:
-            commands.append(("SENTINEL", "SET", watch.cluster, key, value))
-            descriptions.append(f"{key} changed" if key in SECRET else f"{key}: {current.get(key)!r} -> {value!r}")
-    for key, value in watch.global_settings.items():
-        if current.get(key) != value:
-            commands.append(("SENTINEL", "CONFIG", "SET", key, value))
-            descriptions.append(f"{key} changed" if key in SECRET else f"{key}: {current.get(key)!r} -> {value!r}")
+    for command, settings in ((("SET", watch.cluster), watch.settings), (("CONFIG", "SET"), watch.global_settings)):
+        for key, value in settings.items():
+            if current.get(key) != value:
+                commands.append(("SENTINEL", *command, key, value))
+                descriptions.append(_describe(key, current.get(key), value))
     return Plan(commands, descriptions)
-
-
-def diff_settings(client: Client, wanted: Mapping[str, Any]) -> Plan:
-    """Query a running server and plan its setting changes."""
-    return plan_settings(wanted, parse_pairs(client.call("CONFIG", "GET", "*")))
 
 
 def diff_monitoring(client: Client, watch: Monitor, file: Path, reading: cluster.ClusterView) -> Plan:
     """Query a running Sentinel, read its configuration file, and plan its changes."""
-    reported = client.pipeline([("SENTINEL", "MASTER", watch.cluster)])[0]
+    reply = client.pipeline([("SENTINEL", "MASTER", watch.cluster)])[0]
+    reported = None if isinstance(reply, Error) else parse_pairs(reply)
     try:
-        credentials = seed.read_sentinel_credentials(file.read_text(encoding="utf-8"), watch)
+        credentials = read_sentinel_credentials(file.read_text(encoding="utf-8"), watch)
     except OSError as error:
         raise Failed(f"{file}: {error.strerror}; the Sentinel writes this file itself and must be running") from error
-    return plan_monitoring(
-        watch,
-        None if isinstance(reported, Error) else parse_pairs(reported),
-        credentials,
-        cluster.live_primary(reading),
-    )
-
-
-def apply_plan(client: Client, plan: Plan) -> None:
-    """Send the commands. Raises Failed with the errors of rejected ones."""
-    replies = client.pipeline(plan.commands) if plan.commands else []
-    errors = [reply.text for reply in replies if isinstance(reply, Error)]
-    if errors:
-        raise Failed(f"redis {client.server} rejected the configuration: {'; '.join(errors)}")
+    return plan_monitoring(watch, reported, credentials, cluster.live_primary(reading))
 
 
 def readiness_problem(reading: cluster.ClusterView, name: str) -> str:

@@ -88,10 +88,20 @@ def render_acl_file(users: Sequence[User]) -> str:
 
 @dataclass(frozen=True)
 class Plan:
-    """The commands to run, and descriptions of them that contain no secrets."""
+    """The commands to run, and descriptions of them that contain no secrets. acl: whether they change users."""
 
     commands: Sequence[Sequence[Argument]] = field(default=(), repr=False)
     descriptions: Sequence[str] = ()
+    acl: bool = False
+
+    def apply(self, client: Client) -> None:
+        """Send the commands, and save the ACL file if users change. Raises Failed with the errors of rejected ones."""
+        if not self.commands:
+            return
+        replies = client.pipeline([*self.commands, ("ACL", "SAVE")] if self.acl else self.commands)
+        if errors := [reply.text for reply in replies if isinstance(reply, Error)]:
+            problem = "could not update its users" if self.acl else "rejected the configuration"
+            raise Failed(f"redis {client.server} {problem}: {'; '.join(errors)}")
 
 
 def plan(users: Sequence[User], live: Mapping[str, tuple[Any, Any]], names: Sequence[str]) -> Plan:
@@ -112,7 +122,7 @@ def plan(users: Sequence[User], live: Mapping[str, tuple[Any, Any]], names: Sequ
     if undeclared:
         commands.append(("ACL", "DELUSER", *undeclared))
         descriptions.extend(f"user {name}: not declared" for name in undeclared)
-    return Plan(commands, descriptions)
+    return Plan(commands, descriptions, acl=True)
 
 
 def _difference(user: User, live: Any, scratch: Any) -> str:
@@ -142,13 +152,3 @@ def diff_users(client: Client, users: Sequence[User]) -> Plan:
             raise Failed(f"user {user.name}: {client.server} rejected its permissions: {replies[3 * index].text}")
     live = {user.name: (replies[3 * i + 2], replies[3 * i + 1]) for i, user in enumerate(users)}
     return plan(users, live, replies[-1])
-
-
-def apply_plan(client: Client, plan: Plan) -> None:
-    """Apply the plan and save the ACL file. Raises Failed."""
-    if not plan.commands:
-        return
-    replies = client.pipeline([*plan.commands, ("ACL", "SAVE")])
-    errors = [reply.text for reply in replies if isinstance(reply, Error)]
-    if errors:
-        raise Failed(f"redis {client.server} could not update its users: {'; '.join(errors)}")
