@@ -77,7 +77,7 @@ def main() -> None:
         module.exit_json(changed=True)
     data_dir = Path(params["data_dir"])
     try:
-        server = adopt.Server.from_settings(data.read_settings(adopt.CONFIGURATION))
+        server = adopt.Server(data.read_settings(adopt.CONFIGURATION))
         if member.read_units([params["unit"]])[0].is_running:
             adopt.save_and_stop(server, params["unit"], adopt.parse_size(params["maxmemory"]), data_dir.parent)
         key_count = adopt.import_snapshot(server, data_dir)

@@ -85,15 +85,8 @@ def main() -> None:
     )
     params = module.params
     name, address = params["name"], params["address"] or params["members"].get(params["name"], "")
-
-    def removal_problem() -> str:
-        try:
-            rules.check_removable(cluster.query_from_params(params), name)
-        except Failed as error:
-            return str(error)
-        return ""
-
-    reason = until(removal_problem, 0 if module.check_mode else params["timeout"], 1)
+    timeout = 0 if module.check_mode else params["timeout"]
+    reason = until(lambda: rules.removal_problem(cluster.query_from_params(params), name), timeout, 1)
     if reason and not module.check_mode:
         module.fail_json(msg=f"redis: {reason}")
     try:
@@ -102,7 +95,7 @@ def main() -> None:
             stale = rules.stale_sentinels(reading, name, address)
         else:
             stale = rules.reset_sentinels(reading, name, address, params["cluster"], cluster.access_from_params(params))
-        leader = reading.name_of(cluster.live_primary(reading))
+        leader = cluster.primary_name(reading)
     except Failed as error:
         module.fail_json(msg=f"redis: {error}")
     members = sorted(other for other in params["members"] if other != name)

@@ -68,27 +68,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis import he
 
 def check(params: dict[str, Any]) -> list[str]:
     """Return the cluster's problems."""
+    access, probe_access = cluster.access_from_params(params), cluster.access_from_params(params, 10)
+    endpoints = {f"the server of {name}": address for name, address in params["members"].items()}
     if params["topology"] == "cluster":
-        return check_shards(params)
-    reading = cluster.query_from_params(params)
-    problems = rules.find_problems(reading)
-    try:
-        address = rules.discover(params["sentinels"], params["cluster"], cluster.access_from_params(params))
-        problems += rules.probe(reading, params["name"], address, cluster.access_from_params(params, 10))
-    except Failed as error:
-        problems.append(str(error))
-    endpoints = {**{f"the server of {name}": address for name, address in params["members"].items()}}
-    endpoints.update({f"the Sentinel of {name}": address for name, address in params["sentinels"].items()})
-    return problems + rules.check_authentication(endpoints, cluster.access_from_params(params))
-
-
-def check_shards(params: dict[str, Any]) -> list[str]:
-    """Return the problems of a Redis Cluster."""
-    reading = shards.query_from_params(params)
-    servers = {f"the server of {name}": address for name, address in params["members"].items()}
-    problems = shards.find_problems(reading, params["replicas"])
-    problems += shards.probe(reading, params["name"], cluster.access_from_params(params, 10))
-    return problems + rules.check_authentication(servers, cluster.access_from_params(params))
+        nodes = shards.query_from_params(params)
+        problems = shards.find_problems(nodes, params["replicas"]) + shards.probe(nodes, params["name"], probe_access)
+    else:
+        endpoints.update({f"the Sentinel of {name}": address for name, address in params["sentinels"].items()})
+        reading = cluster.query_from_params(params)
+        problems = rules.find_problems(reading)
+        try:
+            address = rules.discover(params["sentinels"], params["cluster"], access)
+            problems += rules.probe(reading, params["name"], address, probe_access)
+        except Failed as error:
+            problems.append(str(error))
+    return problems + rules.check_authentication(endpoints, access)
 
 
 def main() -> None:
@@ -107,8 +101,7 @@ def main() -> None:
     if params["topology"] == "cluster":
         primaries = ", ".join(node.name for node in shards.query_from_params(params).primaries)
     else:
-        reading = cluster.query_from_params(params)
-        primaries = reading.name_of(cluster.live_primary(reading))
+        primaries = cluster.primary_name(cluster.query_from_params(params))
     module.exit_json(changed=False, problems=[], primary=primaries)
 
 

@@ -239,9 +239,8 @@ def stage_data(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
     return result
 
 
-def run_step(params: dict[str, Any]) -> dict[str, Any]:
+def run_step(params: dict[str, Any], plan: rules.Plan) -> dict[str, Any]:
     """Run a step that changes the member. Raises Failed and BackupError."""
-    plan = rules.Plan(Path(params["data_dir"]), params["token"])
     if params["state"] == "prepared":
         return stage_data(params, plan)
     if plan.staging_dir.exists() and not (plan.staging_dir / member.SERVER).exists():
@@ -253,16 +252,13 @@ def run_step(params: dict[str, Any]) -> dict[str, Any]:
     return {}
 
 
-def verify_key_count(params: dict[str, Any]) -> dict[str, Any]:
+def verify_key_count(params: dict[str, Any], plan: rules.Plan) -> None:
     """Verify that the server loaded every key of the backup. Raises Failed."""
     output = cluster.access_from_params(params).call(params["address"], "INFO", "persistence")
-    mismatch = rules.key_count_problem(output, params["count"])
-    if mismatch:
-        previous_dir = f"{params['data_dir']}.before-{params['token']}"
+    if mismatch := rules.key_count_problem(output, params["count"]):
         raise Failed(
-            f"{params['address']} was not restored correctly: {mismatch}. The previous data is in {previous_dir}"
+            f"{params['address']} was not restored correctly: {mismatch}. The previous data is in {plan.previous_dir}"
         )
-    return {}
 
 
 def main() -> None:
@@ -296,15 +292,17 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
+    plan = rules.Plan(Path(params["data_dir"]), params["token"])
     try:
-        if params["state"] in ("planned", "counted"):
-            module.exit_json(
-                changed=False, **(plan_restore if params["state"] == "planned" else verify_key_count)(params)
-            )
+        if params["state"] == "planned":
+            module.exit_json(changed=False, **plan_restore(params))
+        if params["state"] == "counted":
+            verify_key_count(params, plan)
+            module.exit_json(changed=False)
         if module.check_mode:
             module.exit_json(changed=True)
         with restore_lock("redis"):
-            module.exit_json(changed=True, **run_step(params))
+            module.exit_json(changed=True, **run_step(params, plan))
     except (Failed, restic.BackupError) as error:
         module.fail_json(msg=f"redis: {error}")
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import preflight
@@ -19,39 +18,21 @@ from ansible_collections.holdfast.platform.plugins.module_utils._redis.client im
 CONFIGURATION = Path("/etc/redis/redis.conf")
 
 
-@dataclass(frozen=True)
 class Server:
     """The address and data location of the existing server, from its configuration file."""
 
-    port: str
-    socket: str
-    data: Path
-    file: str
-    appended: str
-    password: str = field(repr=False)
-
-    @classmethod
-    def from_settings(cls, config: Mapping[str, str]) -> Server:
-        """Build the server from its settings, using the Redis defaults for missing ones."""
-        return cls(
-            port=config.get("port", "6379"),
-            socket=config.get("unixsocket", ""),
-            data=Path(config.get("dir", "/var/lib/redis")),
-            file=config.get("dbfilename", "dump.rdb"),
-            appended=config.get("appenddirname", "appendonlydir"),
-            password=config.get("requirepass", ""),
-        )
-
-    @property
-    def snapshot(self) -> Path:
-        """The path of the RDB snapshot."""
-        return self.data / self.file
+    def __init__(self, config: Mapping[str, str]) -> None:
+        """Read the server's settings, using the Redis defaults for missing ones."""
+        port, directory = config.get("port", "6379"), Path(config.get("dir", "/var/lib/redis"))
+        self.target = ["-s", config.get("unixsocket", "")] if port == "0" else ["-h", "127.0.0.1", "-p", port]
+        self.password = config.get("requirepass", "")
+        self.snapshot = directory / config.get("dbfilename", "dump.rdb")
+        self.aof_dir = directory / config.get("appenddirname", "appendonlydir")
 
     def call(self, *command: str) -> str:
         """Run a command and return its output. Raises Failed."""
-        target = ["-s", self.socket] if self.port == "0" else ["-h", "127.0.0.1", "-p", self.port]
         env = {"REDISCLI_AUTH": self.password} if self.password else {}
-        output = run(["redis-cli", *target, *command], env=env, timeout=60).out
+        output = run(["redis-cli", *self.target, *command], env=env, timeout=60).out
         if output.startswith(("ERR ", "NOAUTH", "NOPERM", "(error)")):
             raise Failed(f"the server rejected {command[0]}: {output.strip()}")
         return output
@@ -100,7 +81,7 @@ def is_snapshot_stale(server: Server) -> bool:
     """Return whether a stopped server has data that is missing from its snapshot."""
     if not server.snapshot.exists():
         return True
-    aof_mtimes = [file.stat().st_mtime for file in (server.data / server.appended).glob("*.aof")]
+    aof_mtimes = [file.stat().st_mtime for file in server.aof_dir.glob("*.aof")]
     return max(aof_mtimes, default=0) > server.snapshot.stat().st_mtime
 
 

@@ -127,7 +127,7 @@ def nodes_file(
         flags = ("myself," if name == own else "") + ("slave" if role.primary else "master")
         primary = places[role.primary].id if role.primary else "-"
         shard_field = f",,shard-id={role.shard}" if with_shards else ""
-        slots = [f"{first}-{last}" if last > first else str(first) for first, last in role.slots]
+        slots = [shards.format_slots((pair,)) for pair in role.slots]
         words = [role.id, f"{host}:{port}@{bus}{shard_field}", flags, primary, "0 0", str(role.epoch)]
         lines.append(" ".join([*words, "connected", *slots]))
     epoch = max(role.epoch for role in places.values())
@@ -178,11 +178,14 @@ def swap(plan: Plan) -> None:
         plan.staging_dir.rename(plan.data)
 
 
-def check_removable(reading: ClusterView, name: str) -> None:
-    """Raise Failed if a member cannot be removed yet: it is still the primary, or another member is unhealthy."""
-    leader = cluster.live_primary(reading)
+def removal_problem(reading: ClusterView, name: str) -> str:
+    """Return why a member cannot be removed yet: it is still the primary, or another member is unhealthy."""
+    try:
+        leader = cluster.live_primary(reading)
+    except Failed as error:
+        return str(error)
     if not leader or reading.name_of(leader) == name:
-        raise Failed(f"{name} is still the primary; wait until the Sentinels have promoted another member, then rerun")
+        return f"{name} is still the primary; wait until the Sentinels have promoted another member, then rerun"
     unhealthy = [
         other.name
         for other in reading.members.values()
@@ -192,9 +195,8 @@ def check_removable(reading: ClusterView, name: str) -> None:
         f"the Sentinel of {peer.name}" for peer in reading.sentinels.values() if peer.name != name and peer.error
     ]
     if unhealthy:
-        raise Failed(
-            f"{name} cannot be removed while {', '.join(sorted(unhealthy))} is not in service; recover that first"
-        )
+        return f"{name} cannot be removed while {', '.join(sorted(unhealthy))} is not in service; recover that first"
+    return ""
 
 
 def stale_sentinels(reading: ClusterView, name: str, address: str) -> list[str]:
@@ -210,20 +212,18 @@ def reset_sentinels(reading: ClusterView, name: str, address: str, cluster_name:
     """
     stale = stale_sentinels(reading, name, address)
     remaining: Mapping[str, str] = {peer.name: peer.address for peer in reading.sentinels.values() if peer.name != name}
-    servers = {peer.name: peer.address for peer in reading.members.values() if peer.name != name}
+    servers = {peer.address for peer in reading.members.values() if peer.name != name}
+    peers = len(remaining) - 1
     for sentinel in stale:
         access.call(remaining[sentinel], "SENTINEL", "RESET", cluster_name)
 
         def discovery_problem(sentinel: str = sentinel) -> str:
             view = cluster.query_sentinel(sentinel, remaining[sentinel], cluster_name, access)
-            discovered = set(view.replicas) | {view.primary}
-            missing = sorted(set(servers.values()) - discovered)
-            if view.error or missing or view.others != len(remaining) - 1:
-                return (
-                    view.error
-                    or f"found {view.others} of {len(remaining) - 1} other Sentinels; missing servers: "
-                    f"{', '.join(missing) or 'none'}"
-                )
+            if view.error:
+                return view.error
+            missing = ", ".join(sorted(servers - {view.primary, *view.replicas}))
+            if missing or view.others != peers:
+                return f"found {view.others} of {peers} other Sentinels; missing servers: {missing or 'none'}"
             return ""
 
         reason = until(discovery_problem, DISCOVERY_TIMEOUT, 1)

@@ -11,7 +11,7 @@ https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -381,15 +381,10 @@ def next_steps(reading: ClusterView, replicas: int) -> list[Step]:
 
     Each kind of step waits until the earlier kinds have completed and propagated.
     """
-    kinds: Sequence[Callable[[], list[Step]]] = (
-        lambda: plan_meets(reading),
-        lambda: plan_forced_failovers(reading),
-        lambda: plan_stale_id_cleanup(reading),
-        lambda: [] if discovery_problems(reading) else plan_slot_assignment(reading, replicas),
-        lambda: [] if discovery_problems(reading) else plan_replication(reading),
-        lambda: plan_rebalance(reading),
-    )
-    return next((planned for kind in kinds if (planned := kind())), [])
+    planned = plan_meets(reading) or plan_forced_failovers(reading) or plan_stale_id_cleanup(reading)
+    if not planned and not discovery_problems(reading):
+        planned = plan_slot_assignment(reading, replicas) or plan_replication(reading)
+    return planned or plan_rebalance(reading)
 
 
 def discovery_problems(reading: ClusterView) -> list[str]:
@@ -485,17 +480,16 @@ def query_node(name: str, zone: str, address: str, access: Access) -> Node:
     if error_text and not error_text.startswith("LOADING"):
         return Node(name, zone, address, error=error_text)
     view = parse_peers(replies[0]) if not isinstance(replies[0], Error) else {}
-    facts = parse_info(replies[1])
-    replica = facts.get("role") == "slave"
+    member = cluster.parse_member(name, address, parse_info(replies[1]))
     return Node(
         name,
         zone,
         address,
         id=next((peer.id for peer in view.values() if "myself" in peer.flags), ""),
         view=view,
-        linked=facts.get("master_link_status") == "up",
-        loading=facts.get("loading", "0") != "0",
-        offset=int(facts.get("slave_repl_offset" if replica else "master_repl_offset", 0)),
+        linked=member.linked,
+        loading=member.loading,
+        offset=member.offset,
         keys=replies[2] if isinstance(replies[2], int) else 0,
         state=parse_info(replies[3]).get("cluster_state", "") if not isinstance(replies[3], Error) else "unknown",
     )

@@ -35,21 +35,15 @@ def run(*argv: str) -> str:
     return result.stdout
 
 
-def is_primary(role: str) -> bool:
-    """Return whether the output of ROLE is from a primary."""
-    return role.split()[:1] == ["master"]
+def parse_fields(output: str) -> dict[str, str]:
+    """Parse the output of INFO or CLUSTER INFO."""
+    return dict(line.split(":", 1) for line in output.split() if ":" in line)
 
 
 def parse_version(output: str) -> str:
     """Parse the server version from the output of INFO. Valkey's redis_version is a constant."""
-    fields = dict(line.partition(":")[::2] for line in output.split())
+    fields = parse_fields(output)
     return f"valkey {fields['valkey_version']}" if "valkey_version" in fields else fields.get("redis_version", "")
-
-
-def persistence() -> dict[str, str]:
-    """Return the fields of INFO persistence."""
-    lines = run(str(CLI), "INFO", "persistence").split()
-    return dict(line.split(":", 1) for line in lines if ":" in line)
 
 
 def start_bgsave() -> bool:
@@ -82,7 +76,7 @@ def save_snapshot() -> Path:
     file, deadline = Path(config["dir"], config["dbfilename"]), time.monotonic() + 1800
     before, started = (0, 0), False
     while True:
-        if persistence()["rdb_bgsave_in_progress"] == "0":
+        if parse_fields(run(str(CLI), "INFO", "persistence"))["rdb_bgsave_in_progress"] == "0":
             if started:
                 break
             before = file_signature(file)
@@ -158,8 +152,7 @@ def cli_for(address: str) -> list[str]:
 
 def replication(address: str) -> dict[str, str]:
     """Return the fields of a member's INFO replication."""
-    lines = run(*cli_for(address), "INFO", "replication").split()
-    return dict(line.split(":", 1) for line in lines if ":" in line)
+    return parse_fields(run(*cli_for(address), "INFO", "replication"))
 
 
 def choose_source(shard: dict[str, Any]) -> str:
@@ -193,7 +186,7 @@ def back_up_shards(place: Path) -> dict[str, Any] | None:
     shard_list = topology()
     if shard_list[0]["id"] != run(str(CLI), "CLUSTER", "MYID").strip():
         return None
-    cluster_info = dict(line.split(":", 1) for line in run(str(CLI), "CLUSTER", "INFO").split() if ":" in line)
+    cluster_info = parse_fields(run(str(CLI), "CLUSTER", "INFO"))
     for shard in shard_list:
         address, file = choose_source(shard), f"slots-{shard['slots'][0][0]:05}.rdb"
         run(*cli_for(address), "--rdb", str(place / file))
@@ -211,7 +204,7 @@ def back_up_shards(place: Path) -> dict[str, Any] | None:
 
 def back_up_primary(place: Path) -> dict[str, Any] | None:
     """Back up a new snapshot of the single primary. Returns a summary, or None if another member takes the backup."""
-    if not is_primary(run(str(CLI), "ROLE")):
+    if run(str(CLI), "ROLE").split()[:1] != ["master"]:
         return None
     file = place / SNAPSHOT
     # The path comes from the server, so read it as the server's user: it must not expose files that user cannot read.

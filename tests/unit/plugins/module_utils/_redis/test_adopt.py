@@ -41,7 +41,7 @@ def test_adoption_is_refused_when_the_data_would_be_incomplete(facts: dict[str, 
 
 
 def test_snapshot_is_stale_when_missing_or_older_than_the_aof(tmp_path: Path) -> None:
-    server = adopt.Server.from_settings({"dir": str(tmp_path), "requirepass": "secret"})
+    server = adopt.Server({"dir": str(tmp_path), "requirepass": "secret"})
     assert "secret" not in repr(server)
     assert adopt.is_snapshot_stale(server)
     server.snapshot.touch()
