@@ -82,17 +82,12 @@ def main() -> None:
         enabled = [flag["name"] for flag in all_flags if flag["state"] == "enabled"]
         if target and KHEPRI not in (*flags, *enabled) and (reason := versions.needs_khepri(target)):
             module.fail_json(msg=f"rabbitmq: nothing was changed: {reason}")
-        for flag in [] if module.check_mode else flags:
-            client.request_member(
-                name,
-                f"/feature-flags{path(flag)}/enable",
-                method="PUT",
-                body={"name": flag},
-                seconds=rabbitmq.BULK_TIMEOUT,
-            )
-        remaining = (
-            [] if module.check_mode else disabled_flags(client.request_member(name, "/feature-flags"), khepri=khepri)
-        )
+        if module.check_mode:
+            module.exit_json(changed=bool(flags), flags=flags)
+        for flag in flags:
+            url = f"/feature-flags{path(flag)}/enable"
+            client.request_member(name, url, method="PUT", body={"name": flag}, seconds=rabbitmq.BULK_TIMEOUT)
+        remaining = disabled_flags(client.request_member(name, "/feature-flags"), khepri=khepri)
     except Failed as error:
         module.fail_json(msg=str(error))
     if remaining:

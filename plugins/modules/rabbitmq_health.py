@@ -73,7 +73,7 @@ def main() -> None:
     def find_problems() -> list[str]:
         views = rabbitmq.get_views(client)
         issues = rules.check_membership(params["nodes"], views)
-        reachable = rabbitmq.reachable_members(views)
+        reachable = list(rabbitmq.reachable_members(views))
         if reachable[:1] == [params["name"]]:  # only one member runs the cluster-wide checks
             issues += rules.check_cluster(client, reachable, params["nodes"])
         return issues + (rules.probe(client, params["name"]) if params["name"] in reachable else [])

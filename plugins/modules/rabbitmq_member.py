@@ -126,12 +126,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import member as rules
 
 
-def peer_nodes(client: rabbitmq.Client, params: dict[str, Any]) -> list[str]:
-    """List the nodes of the other reachable members, which can run commands on behalf of this one."""
-    views = rabbitmq.get_views(client)
-    return [params["nodes"][member] for member in rabbitmq.reachable_members(views) if member != params["name"]]
-
-
 def repair(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> tuple[bool, list[str]]:
     """Fix the conditions that would make the guard refuse. Return whether anything changed, and the warnings."""
     name, node = params["name"], params["nodes"][params["name"]]
@@ -159,14 +153,12 @@ def present(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> d
     views = rabbitmq.get_views(client)
     unjoined = rules.unjoined_members(client, views)
     host = replace(host, unfinished=host.unfinished or name in unjoined)
-    membership = rules.determine_membership(
-        host, name, {member: view for member, view in views.items() if member not in unjoined}
-    )
+    peers = {member: view for member, view in rabbitmq.reachable_members(views, name).items() if member not in unjoined}
+    membership = rules.determine_membership(host, name, peers)
     joins = membership.where == rules.JOINABLE
     queried = not check or Path(given["ca"]).exists()
     if joins and given["version"]:
-        cluster = [member for member in rabbitmq.reachable_members(views) if member != name and member not in unjoined]
-        rules.require_version(name, given["version"], health.running_versions(client, cluster))
+        rules.require_version(name, given["version"], health.running_versions(client, peers))
     serving = membership.where == rules.MEMBER and isinstance(views[name], rabbitmq.View)
     repaired, warnings = repair(client, given, check=check) if serving else (False, [])
     result = {
@@ -185,15 +177,15 @@ def present(client: rabbitmq.Client, given: dict[str, Any], *, check: bool) -> d
         if membership.aside:
             result["aside"] = str(rules.set_aside(data_dir, node))
         if membership.forgotten:
-            rules.forget(node, peer_nodes(client, given)[0])
+            running = list(rabbitmq.reachable_members(rabbitmq.get_views(client), name))
+            rules.forget(node, given["nodes"][running[0]])
         rules.allow_first_start()
     return result
 
 
 def resolve_removal(client: rabbitmq.Client, params: dict[str, Any]) -> tuple[str, rabbitmq.View, list[str]]:
     """Return a remaining node, its view, and the nodes that match the name, whether in the inventory or not."""
-    views = {member: view for member, view in rabbitmq.get_views(client).items() if isinstance(view, rabbitmq.View)}
-    views.pop(params["name"], None)
+    views = rabbitmq.reachable_members(rabbitmq.get_views(client), params["name"])
     if not views:
         raise Failed(f"cannot remove {params['name']}: no other member responds")
     member, view = next(iter(views.items()))

@@ -91,15 +91,13 @@ def get_views(api: Client) -> dict[str, View | str]:
     for member in api.members:
         try:
             results[member] = get_view(api, member)
-        except Refused as refusal:
-            if refusal.status == HTTPStatus.UNAUTHORIZED:
+        except (Refused, Unreachable) as error:
+            if isinstance(error, Refused) and error.status == HTTPStatus.UNAUTHORIZED:
                 raise
-            results[member] = str(refusal)
-        except Unreachable as error:
             results[member] = str(error)
     return results
 
 
-def reachable_members(results: Mapping[str, View | str]) -> list[str]:
-    """List the members that responded."""
-    return [member for member, view in results.items() if isinstance(view, View)]
+def reachable_members(results: Mapping[str, View | str], excluded: str = "") -> dict[str, View]:
+    """Return the views of the members that responded, without the member `excluded`."""
+    return {member: view for member, view in results.items() if isinstance(view, View) and member != excluded}

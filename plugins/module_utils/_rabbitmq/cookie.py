@@ -22,18 +22,19 @@ ACTIVE_COOKIE = Path("/run/holdfast-rabbitmq.cookie")
 SET_COOKIE = '{{ok, Text}} = file:read_file("{path}"), erlang:set_cookie(binary_to_atom(string:trim(Text))).'
 
 
-def differs(wanted: Path = CONFIGURED_COOKIE, active: Path = ACTIVE_COOKIE) -> bool:
+def differs() -> bool:
     """Return whether the running server's cookie differs from the configured one."""
-    return active.exists() and active.read_bytes() != wanted.read_bytes()
+    return ACTIVE_COOKIE.exists() and ACTIVE_COOKIE.read_bytes() != CONFIGURED_COOKIE.read_bytes()
 
 
-def apply_cookie(wanted: Path = CONFIGURED_COOKIE, known: Path = ACTIVE_COOKIE) -> None:
+def apply_cookie() -> None:
     """Apply the configured cookie to the running server. Raises Failed."""
+    argv = ["rabbitmqctl", "-q", "eval", SET_COOKIE.format(path=CONFIGURED_COOKIE)]
     # An interrupted run may have applied the new cookie without recording it.
-    for cookie in (known, wanted):
+    for cookie in (ACTIVE_COOKIE, CONFIGURED_COOKIE):
         env = {"RABBITMQ_ERLANG_COOKIE": cookie.read_text(encoding="utf-8").strip()}
-        result = run(["rabbitmqctl", "-q", "eval", SET_COOKIE.format(path=wanted)], env=env, timeout=120, check=False)
+        result = run(argv, env=env, timeout=120, check=False)
         if result.status == 0:
-            durable.write(known, wanted.read_text(encoding="utf-8"), 0o600)
+            durable.write(ACTIVE_COOKIE, CONFIGURED_COOKIE.read_text(encoding="utf-8"), 0o600)
             return
     raise Failed(f"cannot apply the new cookie to the server: {(result.err or result.out).strip()[:1000]}")

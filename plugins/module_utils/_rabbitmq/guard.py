@@ -17,7 +17,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import View
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.replicas import TARGET_REPLICAS
 
 #: RabbitMQ adds a node to the stream coordinator within 30 seconds after it joins.
@@ -35,10 +35,8 @@ class State:
 
     def _reported_running(self, name: str) -> bool:
         """Return whether a peer reports the member as running. If no peer responds, use the member's own view."""
-        others = [view for member, view in self.views.items() if isinstance(view, View) and member != name]
-        own = self.views.get(name)
-        seen = others or ([own] if isinstance(own, View) else [])
-        return any(view.nodes.get(self.nodes.get(name, ""), False) for view in seen)
+        seen = rabbitmq.reachable_members(self.views, name) or rabbitmq.reachable_members(self.views)
+        return any(view.nodes.get(self.nodes.get(name, ""), False) for view in seen.values())
 
     def down(self, name: str) -> bool:
         """Return whether the member is unreachable and no peer reports it as running."""
@@ -94,9 +92,10 @@ class Adapter:
     units = frozenset(("rabbitmq-server.service",))
     leaders = False
 
-    def __init__(self, client: Client, nodes: Mapping[str, str]) -> None:
-        """Store the client. nodes: the RabbitMQ node name of each member."""
-        self.client, self.nodes = client, dict(nodes)
+    def __init__(self, guard: Mapping[str, Any]) -> None:
+        """Create the client from the `guard` option, whose `servers` are the RabbitMQ node names of the members."""
+        self.client = rabbitmq.client({**guard["access"], "members": guard["members"]})
+        self.nodes = guard["servers"]
 
     def load(self) -> State:
         """Query all members for the cluster state."""
@@ -112,10 +111,4 @@ class Adapter:
         return State(self.nodes, views, needed, alarms)
 
     def switch_over(self, name: str, successor: str) -> None:
-        """Do nothing: see State.leads."""
-
-
-def create_adapter(options: Mapping[str, Any]) -> Adapter:
-    """Create the adapter from the `guard` option."""
-    access = options["access"]
-    return Adapter(Client(options["members"], access["ca"], access["user"], access["password"]), options["servers"])
+        """Do nothing: see State.is_leader."""

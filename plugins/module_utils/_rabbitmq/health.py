@@ -12,7 +12,7 @@ from typing import Any
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, reachable_members
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import OWN_VHOST as VHOST
 
 #: The feature flag that migrates the metadata store from Mnesia to Khepri. It is "stable" from 4.2 on.
@@ -24,7 +24,7 @@ PROBE_QUEUE_TTL = 600000
 def check_membership(nodes: Mapping[str, str], views: Mapping[str, View | str]) -> list[str]:
     """Return the membership problems. nodes: the RabbitMQ node name of each declared member."""
     issues = [f"{member} does not respond: {view}" for member, view in views.items() if not isinstance(view, View)]
-    reachable = {member: view for member, view in views.items() if isinstance(view, View)}
+    reachable = reachable_members(views)
     for member, view in reachable.items():
         issues += [f"{member} is partitioned from {', '.join(view.partitions)}"] if view.partitions else []
         missing = sorted(name for name, node in nodes.items() if node not in view.nodes)
@@ -92,11 +92,8 @@ def probe(client: Client, member: str) -> list[str]:
         received = client.request_member(member, f"{queue}/get", method="POST", body=request)
     except Failed as error:
         return [f"cannot send a test message through {member}: {error}"]
-    return (
-        []
-        if payload in (item["payload"] for item in received)
-        else [f"{member}: the test message was accepted but is lost"]
-    )
+    delivered = payload in (item["payload"] for item in received)
+    return [] if delivered else [f"{member}: the test message was accepted but is lost"]
 
 
 def check_cluster(client: Client, living: Sequence[str], nodes: Mapping[str, str]) -> list[str]:

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import guard, logins, status, versions
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import guard, login, status, versions
 
 HOOKS = Hooks(
-    guards={"rabbitmq": guard.create_adapter},
+    guards={"rabbitmq": guard.Adapter},
     statuses={"rabbitmq": status.report},
-    logins={"rabbitmq": logins.log_in},
+    logins={"rabbitmq": login.log_in},
     refusals={"rabbitmq-server": versions.refusal},
 )

@@ -13,26 +13,16 @@ from __future__ import annotations
 import socket
 import ssl
 import struct
-from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Refused
+from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
 _CONNECTION, _START_OK, _TUNE, _CLOSE = 10, 11, 30, 50
 _FRAME_END = b"\xce"
 #: The client capability that makes the server report why authentication failed.
 _CAPABILITY = "authentication_failure_close"
-
-
-@dataclass(frozen=True)
-class Server:
-    """A member whose certificate must be valid for `name`. ca: path of the CA file. timeout: in seconds."""
-
-    host: str
-    port: int
-    name: str
-    ca: str
-    timeout: float = 10
+#: Timeout in seconds for every socket operation.
+_TIMEOUT = 10
 
 
 def _short_string(text: str) -> bytes:
@@ -48,13 +38,8 @@ def start_ok_frame(user: str, password: str) -> bytes:
     """Build the Connection.StartOk frame with the credentials."""
     properties = _short_string("capabilities") + b"F" + _long_string(_short_string(_CAPABILITY) + b"t\x01")
     secret = f"\0{user}\0{password}".encode()
-    payload = (
-        struct.pack(">HH", _CONNECTION, _START_OK)
-        + _long_string(properties)
-        + _short_string("PLAIN")
-        + _long_string(secret)
-    )
-    payload += _short_string("en_US")
+    arguments = _long_string(properties) + _short_string("PLAIN") + _long_string(secret) + _short_string("en_US")
+    payload = struct.pack(">HH", _CONNECTION, _START_OK) + arguments
     return struct.pack(">BHI", 1, 0, len(payload)) + payload + _FRAME_END
 
 
@@ -75,14 +60,14 @@ def _read_method(stream: socket.socket) -> tuple[int, bytes]:
     return int(struct.unpack(">HH", payload[:4])[1]), payload[4:-1]
 
 
-def log_in(server: Server, user: str, password: str) -> None:
+def log_in(login: Login, host: str, user: str, password: str) -> None:
     """Log in to one member. Raises Refused if the login is rejected, or Failed if the result is unknown."""
-    address = f"{server.host}:{server.port}"
+    address = f"{host}:{login.port}"
     try:
-        context = ssl.create_default_context(cafile=server.ca)
+        context = ssl.create_default_context(cafile=login.ca)
         with (
-            socket.create_connection((server.host, server.port), server.timeout) as plain,
-            context.wrap_socket(plain, server_hostname=server.name) as stream,
+            socket.create_connection((host, login.port), _TIMEOUT) as plain,
+            context.wrap_socket(plain, server_hostname=login.name) as stream,
         ):
             stream.sendall(b"AMQP\x00\x00\x09\x01")
             _read_method(stream)

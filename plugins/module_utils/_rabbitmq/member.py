@@ -21,8 +21,12 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import queue_usage, replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, reachable_members
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import get_views as ask
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import (
+    Client,
+    View,
+    get_views,
+    reachable_members,
+)
 
 #: Marker file: the server may start without data, and has not joined the cluster yet.
 FIRST_START = Path("/var/lib/holdfast/rabbitmq/first-start")
@@ -77,7 +81,7 @@ def determine_membership(host: Host, name: str, views: Mapping[str, View | str])
             f"{name} has data of {old}, but its node name is now {host.node}. RabbitMQ identifies members by node "
             f"name: remove the old node (holdfast remove {old.partition('@')[2]}) and move its data directory away"
         )
-    clusters = {frozenset(view.nodes) for member, view in views.items() if isinstance(view, View) and member != name}
+    clusters = {frozenset(view.nodes) for view in reachable_members(views, name).values()}
     if not clusters:
         if host.unfinished and host.has_data and not host.runs:
             return Membership(BOOTSTRAPPING)
@@ -101,7 +105,7 @@ def unjoined_members(client: Client, views: Mapping[str, View | str]) -> set[str
 
     If that applies to all members, the first by name is excluded, and the others join it. Raises Failed.
     """
-    seen = {member: frozenset(view.nodes) for member, view in views.items() if isinstance(view, View)}
+    seen = {member: frozenset(view.nodes) for member, view in reachable_members(views).items()}
     if len(set(seen.values())) < 2:  # noqa: PLR2004 - a single cluster
         return set()
     empty = {member for member, nodes in seen.items() if len(nodes) == 1 and _is_empty(client, member)}
@@ -122,10 +126,10 @@ def require_version(name: str, installed: str, running: Sequence[str]) -> None:
         )
 
 
-def allow_first_start(mark: Path = FIRST_START) -> None:
+def allow_first_start() -> None:
     """Allow the server to start without data."""
-    mark.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
-    durable.write(mark, "A run of the site lets RabbitMQ start without data.\n")
+    FIRST_START.parent.mkdir(mode=0o755, parents=True, exist_ok=True)
+    durable.write(FIRST_START, "A run of the site lets RabbitMQ start without data.\n")
 
 
 def set_aside(place: Path, node: str) -> Path:
@@ -164,35 +168,30 @@ def join_problem(name: str, node: str, views: Mapping[str, View | str]) -> str:
     own = views[name]
     if not isinstance(own, View):
         return f"{name} does not respond: {own}"
-    for other in reachable_members(views):
-        view = views[other]
-        if other != name and isinstance(view, View) and not view.nodes.get(node, False):
+    for other, view in reachable_members(views, name).items():
+        if not view.nodes.get(node, False):
             return f"{other} does not report {node} as running"
     return ""
 
 
-def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float, mark: Path = FIRST_START) -> list[str]:
+def join(client: Client, name: str, nodes: Mapping[str, str], seconds: float) -> list[str]:
     """Join a member that started without data to the other members, if any, and add its replicas.
 
     The member has no data to lose yet. seconds: how long to wait for the others to see it. Returns warnings. Raises
     Failed.
     """
     node = nodes[name]
-
-    def pending() -> str:
-        return join_problem(name, node, ask(client))
-
-    views = ask(client)
+    views = get_views(client)
     if join_problem(name, node, views):
-        through = next(nodes[member] for member in reachable_members(views) if member != name)
+        through = next(nodes[member] for member in reachable_members(views, name))
         for args in (["stop_app"], ["join_cluster", through], ["start_app"]):
             result = run(["rabbitmqctl", *args], timeout=300, check=False)
             if result.status:  # the output starts with the cause, followed by a page of advice
                 output = (result.err.strip() or result.out.strip())[:1000]
                 raise Failed(f"{name}: rabbitmqctl {' '.join(args)}: {output}; rerun to retry the join")
-    if reason := until(pending, seconds, 1):
+    if reason := until(lambda: join_problem(name, node, get_views(client)), seconds, 1):
         raise Failed(f"{reason}, after {seconds:g} s; rerun to retry the join")
     body = {"vhost_pattern": ".*", "queue_pattern": ".*", "strategy": "even"}
     client.request_member(name, f"/queues/quorum/replicas/on/{node}/grow", method="POST", body=body, seconds=120)
-    mark.unlink(missing_ok=True)
+    FIRST_START.unlink(missing_ok=True)
     return replicas.add(node, replicas.streams_needing_replica(client, name, node, len(nodes)))

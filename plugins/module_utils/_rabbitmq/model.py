@@ -205,10 +205,11 @@ class _Reader:
         return list(self._convert(name, [], _string_list, "list"))
 
     def mapping(self, name: str) -> dict[str, Any]:
-        return dict(self._convert(name, {}, _mapping, "mapping"))
+        items = self._convert(name, {}, lambda value: _require(value, Mapping), "mapping")
+        return {str(key): item for key, item in items.items()}
 
     def entries(self, name: str) -> list[Any]:
-        return list(self._convert(name, [], _entries, "list"))
+        return list(self._convert(name, [], lambda value: _require(value, list), "list"))
 
     def limits(self, *known: str) -> dict[str, int]:
         limits = self.mapping("limits")
@@ -225,14 +226,8 @@ def _string_list(value: Any) -> list[str]:
     return value.replace(",", " ").split() if isinstance(value, str) else list(map(str, value))
 
 
-def _mapping(value: Any) -> dict[str, Any]:
-    if not isinstance(value, Mapping):
-        raise TypeError
-    return {str(name): item for name, item in value.items()}
-
-
-def _entries(value: Any) -> list[Any]:
-    if not isinstance(value, list):
+def _require(value: Any, kind: type) -> Any:
+    if not isinstance(value, kind):
         raise TypeError
     return value
 
@@ -299,18 +294,11 @@ def _queue(where: str, spec: Any, kind: str) -> dict[str, Any]:
 def _binding(where: str, vhost: str, spec: Any) -> Key:
     reader = _Reader(where, spec, ("source", "queue", "exchange", "routing_key", "arguments"))
     kind = "queue" if reader.string("queue") else "exchange"
-    if not reader.string("source") or not reader.string(kind) or (reader.string("queue") and reader.string("exchange")):
+    source = reader.string("source")
+    if not source or not reader.string(kind) or (kind == "queue" and reader.string("exchange")):
         raise Failed(f"{where}: needs a source, and either a destination queue or a destination exchange")
     arguments = json.dumps(reader.mapping("arguments"), sort_keys=True)
-    return (
-        "bindings",
-        vhost,
-        reader.string("source"),
-        kind,
-        reader.string(kind),
-        reader.string("routing_key"),
-        arguments,
-    )
+    return "bindings", vhost, source, kind, reader.string(kind), reader.string("routing_key"), arguments
 
 
 def _policy(where: str, spec: Any) -> dict[str, Any]:
@@ -337,16 +325,15 @@ def parse_users(declared: Iterable[Mapping[str, Any]]) -> Objects:
             "limits": reader.limits("max-connections", "max-channels"),
         }
         for vhost, permissions in reader.mapping("permissions").items():
-            inner = _Reader(f"{where}.permissions.{vhost}", permissions, SECTIONS["permissions"][1])
-            objects["permissions", vhost, name] = {
-                permission: inner.string(permission) for permission in ("configure", "write", "read")
-            }
+            objects["permissions", vhost, name] = _patterns(f"{where}.permissions.{vhost}", permissions, "permissions")
         for vhost, exchanges in reader.mapping("topic_permissions").items():
-            for exchange, permissions in _Reader(
-                f"{where}.topic_permissions.{vhost}", exchanges, exchanges or {}
-            ).given.items():
-                inner = _Reader(f"{where}.topic_permissions.{vhost}.{exchange}", permissions, ("write", "read"))
-                objects["topic_permissions", vhost, name, str(exchange)] = {
-                    permission: inner.string(permission) for permission in ("write", "read")
-                }
+            topics = _Reader(f"{where}.topic_permissions.{vhost}", exchanges, exchanges or {})
+            for exchange, permissions in topics.given.items():
+                patterns = _patterns(f"{topics.where}.{exchange}", permissions, "topic_permissions")
+                objects["topic_permissions", vhost, name, str(exchange)] = patterns
     return objects
+
+
+def _patterns(where: str, spec: Any, section: str) -> dict[str, Any]:
+    reader = _Reader(where, spec, SECTIONS[section][1])
+    return {permission: reader.string(permission) for permission in SECTIONS[section][1]}

@@ -8,13 +8,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client
+from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import client
 from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Run a local health check, because listing the nodes would wait for those that are down. Raises Failed."""
-    access = guard["access"]
-    client = Client(guard["members"], access["ca"], access["user"], access["password"])
-    alarm = client.health_check(guard["name"], "local-alarms")
+    alarm = client({**guard["access"], "members": guard["members"]}).health_check(guard["name"], "local-alarms")
     return Report(problems=[alarm] if alarm else [])
