@@ -51,14 +51,25 @@ __rabbitmq_settings: >-
       'quorum_queue.continuous_membership_reconciliation.target_group_size': [3, rabbitmq_members | length] | min}
   | combine(__rabbitmq_certificate_login if rabbitmq_client_certificates | bool else {},
             rabbitmq_settings | holdfast.platform.unreserved('rabbitmq_settings', __rabbitmq_reserved), __rabbitmq_reserved) }}
-__rabbitmq_reserved: >-
-  {{ {'listeners.tcp': 'none', 'listeners.ssl.default': rabbitmq_client_port, 'management.ssl.port': rabbitmq_management_port,
-      'prometheus.ssl.port': rabbitmq_metrics_port, 'prometheus.tcp.ip': '127.0.0.1', 'log.console': true, 'log.file': false,
-      'ssl_options.verify': 'verify_peer' if rabbitmq_client_certificates | bool else 'verify_none'}
-  | combine(dict(['ssl_options', 'management.ssl', 'prometheus.ssl'] | map('regex_replace', '$', '.cacertfile') | product([__rabbitmq_pki ~ '/ca.crt'])),
-            dict(['ssl_options', 'management.ssl', 'prometheus.ssl'] | map('regex_replace', '$', '.certfile') | product([__rabbitmq_pki ~ '/rabbitmq.crt'])),
-            dict(['ssl_options', 'management.ssl', 'prometheus.ssl'] | map('regex_replace', '$', '.keyfile') | product([__rabbitmq_pki ~ '/rabbitmq.key'])),
-            {'ssl_options.cacertfile': '/etc/rabbitmq/client-ca.crt'} if rabbitmq_client_certificates | bool and __rabbitmq_client_cas else {}) }}
+# The order is that of the lines in rabbitmq.conf, and changing it restarts the members. Unquoted, three-part names would look like modules.
+__rabbitmq_reserved:
+  listeners.tcp: none
+  "listeners.ssl.default": "{{ rabbitmq_client_port }}"
+  "management.ssl.port": "{{ rabbitmq_management_port }}"
+  "prometheus.ssl.port": "{{ rabbitmq_metrics_port }}"
+  "prometheus.tcp.ip": 127.0.0.1
+  log.console: true
+  log.file: false
+  ssl_options.verify: "{{ 'verify_peer' if rabbitmq_client_certificates | bool else 'verify_none' }}"
+  ssl_options.cacertfile: "{{ '/etc/rabbitmq/client-ca.crt' if rabbitmq_client_certificates | bool and __rabbitmq_client_cas else __rabbitmq_pki ~ '/ca.crt' }}"
+  "management.ssl.cacertfile": "{{ __rabbitmq_pki }}/ca.crt"
+  "prometheus.ssl.cacertfile": "{{ __rabbitmq_pki }}/ca.crt"
+  ssl_options.certfile: "{{ __rabbitmq_pki }}/rabbitmq.crt"
+  "management.ssl.certfile": "{{ __rabbitmq_pki }}/rabbitmq.crt"
+  "prometheus.ssl.certfile": "{{ __rabbitmq_pki }}/rabbitmq.crt"
+  ssl_options.keyfile: "{{ __rabbitmq_pki }}/rabbitmq.key"
+  "management.ssl.keyfile": "{{ __rabbitmq_pki }}/rabbitmq.key"
+  "prometheus.ssl.keyfile": "{{ __rabbitmq_pki }}/rabbitmq.key"
 __rabbitmq_certificate_login:
   ssl_options.fail_if_no_peer_cert: false
   ssl_cert_login_from: common_name
@@ -77,9 +88,9 @@ __rabbitmq_plugins: >-
 
 # RabbitMQ identifies members by node names, which must resolve and can never change.
 __rabbitmq_names: "{{ rabbitmq_members | map(attribute='name') }}"
-__rabbitmq_nodes: "{{ dict(__rabbitmq_names | zip(rabbitmq_members | map(attribute='fqdn') | map('regex_replace', '^', 'rabbit@'))) }}"
+__rabbitmq_nodes: "{{ dict(rabbitmq_members | map(attribute='name') | zip(rabbitmq_members | map(attribute='fqdn') | map('regex_replace', '^', 'rabbit@'))) }}"
 __rabbitmq_node: "{{ __rabbitmq_nodes[inventory_hostname] }}"
-__rabbitmq_urls: "{{ dict(__rabbitmq_names | zip(rabbitmq_members | holdfast.platform.endpoints(rabbitmq_management_port))) }}"
+__rabbitmq_urls: "{{ dict(rabbitmq_members | map(attribute='name') | zip(rabbitmq_members | holdfast.platform.endpoints(rabbitmq_management_port))) }}"
 
 # The membership state of the members that have no data or an interrupted bootstrap; then all other members, including those outside this run.
 # In check mode, a new host has no certificate to query the other members with, and is assumed to join them.

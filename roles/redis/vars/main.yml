@@ -138,13 +138,14 @@ __redis_shards_running:
 
 # A restarted primary does a full sync and rejects writes until one replica has finished, so it must not wait long for the other replica.
 # The site's settings are merged before the reserved ones.
-__redis_running: >-
+__redis_dynamic: >-
   {{ {'maxmemory': redis_maxmemory, 'maxmemory-policy': redis_maxmemory_policy, 'appendonly': 'yes', 'appendfsync': redis_appendfsync,
       'save': redis_save, 'min-replicas-to-write': redis_min_replicas_to_write, 'min-replicas-max-lag': redis_min_replicas_max_lag,
       'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': 1,
       'repl-timeout': 60, 'repl-backlog-size': '16mb', 'tcp-keepalive': 60, 'replica-read-only': 'yes'}
   | combine(redis_settings | holdfast.platform.unreserved('redis_settings', __redis_reserved) if redis_settings else {})
-  | combine(__redis_replication_settings, __redis_shards_running if __redis_shards else {}) }}
+  | combine(__redis_replication_settings, __redis_shards_running if __redis_shards else {})
+  | dict2items | rejectattr('key', 'in', __redis_immutable) | items2dict }}
 __redis_replication_settings: {replica-announce-ip: "{{ __redis_self.address }}", masteruser: replica, masterauth: "{{ redis_replica_password }}"}
 
 # Settings that a site cannot override.
@@ -154,7 +155,6 @@ __redis_reserved: >-
 __redis_static_settings: >-
   {{ redis_settings | dict2items | selectattr('key', 'in', __redis_immutable) | items2dict
   | combine(__redis_static, __redis_shards_static if __redis_shards else {}) }}
-__redis_dynamic: "{{ __redis_running | dict2items | rejectattr('key', 'in', __redis_immutable) | items2dict }}"
 
 __redis_self: "{{ redis_members | selectattr('name', 'equalto', inventory_hostname) | first }}"
 __redis_names: "{{ redis_members | map(attribute='name') }}"
@@ -169,10 +169,12 @@ __redis_bootstrap_blockers: >-
   {{ __redis_names | difference(ansible_play_hosts | map('extract', hostvars) | selectattr('__redis_member.standing', 'defined')
   | selectattr('__redis_member.standing', 'equalto', 'unformed') | map(attribute='inventory_hostname')) }}
 
-__redis_addresses: "{{ dict(__redis_names | zip(redis_members | holdfast.platform.endpoints(redis_server_port) | map('regex_replace', '^https://', ''))) }}"
+# An expression evaluates each variable once, so these name redis_members and not __redis_names.
+__redis_addresses: >-
+  {{ dict(redis_members | map(attribute='name') | zip(redis_members | holdfast.platform.endpoints(redis_server_port) | map('replace', 'https://', ''))) }}
 __redis_sentinels: >-
   {{ {} if __redis_shards else
-  dict(__redis_names | zip(redis_members | holdfast.platform.endpoints(redis_sentinel_port) | map('regex_replace', '^https://', ''))) }}
+  dict(redis_members | map(attribute='name') | zip(redis_members | holdfast.platform.endpoints(redis_sentinel_port) | map('replace', 'https://', ''))) }}
 __redis_zones: "{{ redis_members | items2dict('name', 'zone') }}"
 
 # Default parameters for all modules of this role.
@@ -188,7 +190,8 @@ __redis_cluster_access:
   user: holdfast
   passwords: "{{ [redis_admin_passwords] | flatten }}"
 __redis_member_access: >-
-  {{ __redis_access | combine({
+  {{ __redis_cluster_access | combine({
+      'name': inventory_hostname,
       'here': {'server': '127.0.0.1:' ~ redis_server_port, 'sentinel': '127.0.0.1:' ~ redis_sentinel_port},
       'directories': {'server': __redis_data, 'sentinel': __redis_sentinel_data},
       'users': __redis_accounts,
