@@ -13,14 +13,13 @@ from typing import Any
 
 from ansible import constants as C
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.certificate_plan import Plan, read_plan
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_certificates, open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_certificates
 
 ARGUMENTS = {
     "service": {"type": "str", "required": True},
@@ -33,57 +32,53 @@ ARGUMENTS = {
 }
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.certificate`."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    argument_spec = ARGUMENTS
+
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Read the host's certificates, sign those that must be issued, and install them."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, arguments = self.validate_argument_spec(ARGUMENTS)
-        variables = task_vars or {}
         now = datetime.now(UTC)
-        try:
-            plan = self._plan(arguments, variables)
-            authority = site_ca.authority_of(open_store(variables, self._templar, self._loader).read(site_ca.OWNER))
-            if authority is None and not self._task.check_mode:
-                raise AnsibleActionFail(
-                    "the site has no CA yet; the task holdfast.platform.secrets, "
-                    "the first in playbooks/site.yml, creates it"
-                )
-            if authority is not None:
-                _check_once(authority, now)
-            directory = arguments["directory"] or f"/etc/holdfast/pki/{arguments['service']}"
-            call = {"service": arguments["service"], "directory": directory}
-            payload: dict[str, Any] = {
-                "certificates": plan.slots,
-                "authority": authority.bundle if authority else None,
-                "bundle": arguments["bundle"] or arguments["service"],
-                "effects": _effects("effects", arguments["effects"]),
-                "trust_effects": _effects("trust_effects", arguments["trust_effects"]),
-            }
-            observed = result_cache.execute_cached(
-                self, f"certificate_{arguments['service']}", {**call, "payload": payload}, variables
+        plan = self._plan(arguments)
+        authority = site_ca.authority_of(self.store.read(site_ca.OWNER))
+        if authority is None and not self._task.check_mode:
+            raise AnsibleActionFail(
+                "the site has no CA yet; the task holdfast.platform.secrets, "
+                "the first in playbooks/site.yml, creates it"
             )
-            trips = observed.pop("round_trips", 1)
-            if observed.get("failed"):
-                return {**result, **observed, "round_trips": trips}
-            reasons, chains = _decide(plan, observed["certificates"], authority, now)
-            paths = list(observed["paths"])
-            if reasons and not self._task.check_mode:
-                payload["chains"] = {name: chains[name] for name in reasons}
-                payload["deferred"] = [name for name, reason in reasons.items() if pki.is_renaming(reason)]
-                installed = self._execute_module(module_args={**call, "payload": payload}, task_vars=task_vars)
-                trips += 1
-                if installed.get("failed"):
-                    return {**result, **installed, "round_trips": trips}
-                paths += installed["paths"]
-        except (SecretsError, pki.PkiError) as error:
-            raise AnsibleActionFail(str(error)) from error
-        result.update(
-            changed=bool(paths or reasons),
-            paths=sorted(set(paths) | {f"{directory}/{name}.crt" for name in reasons}),
-            round_trips=trips,
-            certificates={
+        if authority is not None:
+            _check_once(authority, now)
+        directory = arguments["directory"] or f"/etc/holdfast/pki/{arguments['service']}"
+        call = {"service": arguments["service"], "directory": directory}
+        payload: dict[str, Any] = {
+            "certificates": plan.slots,
+            "authority": authority.bundle if authority else None,
+            "bundle": arguments["bundle"] or arguments["service"],
+            "effects": _effects("effects", arguments["effects"]),
+            "trust_effects": _effects("trust_effects", arguments["trust_effects"]),
+        }
+        observed = result_cache.execute_cached(
+            self, f"certificate_{arguments['service']}", {**call, "payload": payload}, self.variables
+        )
+        trips = observed.pop("round_trips", 1)
+        if observed.get("failed"):
+            return {**observed, "round_trips": trips}
+        reasons, chains = _decide(plan, observed["certificates"], authority, now)
+        paths = list(observed["paths"])
+        if reasons and not self._task.check_mode:
+            payload["chains"] = {name: chains[name] for name in reasons}
+            payload["deferred"] = [name for name, reason in reasons.items() if pki.is_renaming(reason)]
+            installed = self._execute_module(module_args={**call, "payload": payload}, task_vars=self.variables)
+            trips += 1
+            if installed.get("failed"):
+                return {**installed, "round_trips": trips}
+            paths += installed["paths"]
+        result: dict[str, Any] = {
+            "changed": bool(paths or reasons),
+            "paths": sorted(set(paths) | {f"{directory}/{name}.crt" for name in reasons}),
+            "round_trips": trips,
+            "certificates": {
                 name: {
                     "issued": name in reasons,
                     "reason": reasons.get(name, ""),
@@ -91,7 +86,7 @@ class ActionModule(ActionBase):
                 }
                 for name in plan.slots
             },
-        )
+        }
         if reasons:
             result["diff"] = {
                 "before": "",
@@ -99,16 +94,16 @@ class ActionModule(ActionBase):
             }
         return result
 
-    def _plan(self, arguments: Mapping[str, Any], variables: Mapping[str, Any]) -> Plan:
+    def _plan(self, arguments: Mapping[str, Any]) -> Plan:
         """Return the desired certificates, based on the descriptor or the task, and on the host's variables."""
         declared = arguments["certificates"]
         if declared is None:
             declared = declared_certificates(arguments["service"])
         return read_plan(
             declared,
-            hostname=str(variables["inventory_hostname"]),
-            domain=self._templar.template(variables.get("site_domain")),
-            addresses=[self._templar.template(variables.get(name)) for name in ("address", "ansible_host")],
+            hostname=str(self.variables["inventory_hostname"]),
+            domain=self.setting("site_domain"),
+            addresses=[self.setting("address"), self.setting("ansible_host")],
             lifetime=arguments["lifetime"],
         )
 

@@ -14,10 +14,8 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key import (
     DeployKeyError,
     was_key_accepted,
@@ -37,46 +35,33 @@ OPTIONS = [
 ]
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.deploy_key`."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    argument_spec = ARGUMENTS
+    required_if = (("state", "present", ("file",)),)
+    errors = (*SecretsAction.errors, DeployKeyError, OSError)
+
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Write the key file or test a login."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, arguments = self.validate_argument_spec(ARGUMENTS, required_if=[("state", "present", ("file",))])
-        try:
-            secret = self._secret(task_vars or {})
-            if arguments["state"] == "present":
-                if not arguments["file"]:
-                    raise AnsibleActionFail(
-                        "base_deploy_key_file: is not set; set it to the path of the key file on the controller"
-                    )
-                file = Path(arguments["file"]).expanduser()
-                result["changed"] = secret is not None and write(file, secret, check=self._task.check_mode)
-                return result
-            value = getattr(secret, arguments["version"], None)
-            if not value:
-                raise AnsibleActionFail(f"{OWNER}/{NAME}: has no {arguments['version']} value to log in with")
-            accepted = self._log_in(value)
-        except (SecretsError, DeployKeyError, OSError) as error:
-            raise AnsibleActionFail(str(error)) from error
+        secret = self.required_secret(OWNER, NAME)
+        if arguments["state"] == "present":
+            if not arguments["file"]:
+                raise AnsibleActionFail(
+                    "base_deploy_key_file: is not set; set it to the path of the key file on the controller"
+                )
+            file = Path(arguments["file"]).expanduser()
+            return {"changed": secret is not None and write(file, secret, check=self._task.check_mode)}
+        value = getattr(secret, arguments["version"], None)
+        if not value:
+            raise AnsibleActionFail(f"{OWNER}/{NAME}: has no {arguments['version']} value to log in with")
+        accepted = self._log_in(value)
         if accepted is not (arguments["state"] == "accepted"):
             raise AnsibleActionFail(
                 f"{OWNER}/{NAME}: sshd {'still accepts' if accepted else 'does not accept'} "
                 f"the {arguments['version']} key"
             )
-        return result
-
-    def _secret(self, variables: dict[str, Any]) -> Secret | None:
-        """Return the key, or None in check mode if the site has none yet."""
-        store = open_store(variables, self._templar, self._loader)
-        secret = store.read(OWNER).get(NAME)
-        if secret is None and not self._task.check_mode:
-            location = store.describe(OWNER)
-            raise AnsibleActionFail(
-                f"{OWNER}/{NAME}: is not in {location}; run holdfast.platform.secrets to generate it"
-            )
-        return secret
+        return {}
 
     def _log_in(self, key: str) -> bool:
         """Return whether a new login with this key succeeds. Raises DeployKeyError if the result is inconclusive."""

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import getpass
-import json
 import os
 import socket
 import subprocess
@@ -17,16 +16,12 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    declared_policies,
-    open_store,
-    site_secrets,
+    plain,
 )
 
 ARGUMENTS = {
@@ -47,40 +42,35 @@ COLLECTION = Path(__file__).resolve().parents[2]
 display = Display()
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.evidence`."""
 
     _requires_connection = False  # the states that run on a host open the connection themselves
+    argument_spec = ARGUMENTS
+    required_if = (("state", "recorded", ("operation", "outcome")),)
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Run the operation that `state` selects."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, validated = self.validate_argument_spec(
-            ARGUMENTS, required_if=[("state", "recorded", ("operation", "outcome"))]
-        )
-        variables = task_vars or {}
-        params = json.loads(json.dumps(validated))  # plain strings and numbers
+        params = plain(arguments)
         try:
-            path = evidence_file.path(variables, self._templar)
+            path = evidence_file.path(self.variables, self._templar)
             if params["state"] == "recorded":
-                return result | self._record(path, params, variables)
+                return self._record(path, params)
             if params["state"] == "verified":
-                return result | self._verify(path, params)
+                return self._verify(path, params)
             lines, _ = evidence.read(path)
             records = evidence.valid_records(lines)
             module: dict[str, Any] = {"state": params["state"]}
             if params["state"] == "witnessed":
                 if not records:
-                    return result | {"changed": False}  # check mode did not start a chain
+                    return {"changed": False}  # check mode did not start a chain
                 head = records[-1]
                 module |= {"chain": evidence.chain_name(records), "sequence": head["sequence"], "hash": head["hash"]}
-            module_result = self._execute_module("holdfast.platform.evidence", module_args=module, task_vars=task_vars)
+            return dict(self._execute_module("holdfast.platform.evidence", module, task_vars=self.variables))
         except evidence.EvidenceError as error:
             raise AnsibleActionFail(f"evidence: {error}") from error
-        result.update(module_result)
-        return result
 
-    def _record(self, path: Path, params: Mapping[str, Any], variables: Mapping[str, Any]) -> dict[str, Any]:
+    def _record(self, path: Path, params: Mapping[str, Any]) -> dict[str, Any]:
         now = datetime.now(UTC)
         operation = params["id"] or uuid.uuid4().hex[:12]
         content: dict[str, Any] = {
@@ -91,14 +81,14 @@ class ActionModule(ActionBase):
             "outcome": params["outcome"],
             "who": f"{getpass.getuser()}@{socket.gethostname()}",
             "job": evidence.ci_job_url(os.environ),
-            "commits": _commits(variables.get("site_directory", variables.get("inventory_dir"))),
+            "commits": _commits(self.variables.get("site_directory", self.variables.get("inventory_dir"))),
             "hosts": sorted(params["hosts"]),
             "figures": {},
             "unreachable": sorted(params["unreachable"]),
             "reason": "",
         }
         if params["reasons"] or params["metrics"]:
-            secrets = self._secrets(variables)
+            secrets = self._secrets()
             reason = evidence.reason(evidence.redact(params["reasons"], secrets))
             # Redact before truncating: a truncated secret would not be recognized.
             metrics = evidence.normalize_metrics(evidence.redact(params["metrics"], secrets))
@@ -117,13 +107,11 @@ class ActionModule(ActionBase):
         # A record is not a change to the site. The operation reports its own changes.
         return {"changed": False, "id": operation, "sequence": record["sequence"], "file": str(path)}
 
-    def _secrets(self, variables: Mapping[str, Any]) -> list[str]:
+    def _secrets(self) -> list[str]:
         """Return all values that must be redacted from the audit log."""
         try:
-            store = open_store(variables, self._templar, self._loader)
-            owners = {*declared_policies(variables["groups"], site_secrets(variables, self._templar)), site_ca.OWNER}
-            return [value for owner in owners for entry in store.read(owner).values() for value in entry.versions()]
-        except SecretsError as error:
+            return [value for secret in self.all_secrets().values() for value in secret.versions()]
+        except self.errors as error:
             raise evidence.EvidenceError(f"cannot check the record for secrets: {error}") from error
 
     def _verify(self, path: Path, params: Mapping[str, Any]) -> dict[str, Any]:

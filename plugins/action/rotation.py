@@ -5,36 +5,32 @@
 
 from __future__ import annotations
 
-import json
 import uuid
-from collections.abc import Callable, Iterable, Mapping, MutableMapping, Sequence
+from collections.abc import Callable, Mapping, MutableMapping, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation as secrets_rotation
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.affected import affected_services
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.exposed_secrets import exposed_paths
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     Policy,
     Secret,
     SecretsError,
-    Store,
     generate,
     split_path,
     stamp,
     update,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    declared_policies,
-    open_store,
-    site_secrets,
+    plain,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
@@ -59,52 +55,36 @@ _FINAL_LEASE = timedelta(seconds=30)
 Change = Callable[[str, Secret], Secret]
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.rotation`."""
 
     _requires_connection = False  # fencing opens its own connection
+    argument_spec = ARGUMENTS
+    required_if = (("state", "entered", ("phase",)), ("state", "finished", ("phase",)), ("state", "fenced", ("owner",)))
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Run the operation selected by `state`."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, validated = self.validate_argument_spec(
-            ARGUMENTS,
-            required_if=[("state", state, ("phase",)) for state in ("entered", "finished")]
-            + [("state", "fenced", ("owner",))],
-        )
-        arguments = json.loads(json.dumps(validated))  # convert to plain strings
-        variables = task_vars or {}
+        arguments = plain(arguments)
         if arguments["state"] in ("started", "aborted") and (
-            absent := Inventory(variables, self._templar).omitted_hosts()
+            absent := Inventory(self.variables, self._templar).omitted_hosts()
         ):
             raise AnsibleActionFail(
                 f"nothing was changed: this job's inventory lacks {', '.join(absent)}, which would be locked out; "
                 "run it without job slicing and with all hosts enabled, and use a limit to exclude hosts that are down"
             )
-        try:
-            store = open_store(variables, self._templar, self._loader)
-            stored = self._read_secrets(store, variables)
-            if arguments["state"] == "fenced":
-                return result | self._fence(arguments["owner"], stored, arguments["take_over"], task_vars)
-            if arguments["lost"]:
-                arguments["secrets"] = self._exposed_to(arguments["lost"], stored, variables)
-            site = str(self._templar.template(variables.get("site_name")) or "holdfast")
-            return result | self._apply_state(store, stored, arguments, site)
-        except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
+        stored = self.all_secrets()
+        if arguments["state"] == "fenced":
+            return self._fence(arguments["owner"], stored, arguments["take_over"])
+        if arguments["lost"]:
+            arguments["secrets"] = self._exposed_to(arguments["lost"], stored)
+        return self._apply_state(stored, arguments)
 
-    def _read_secrets(self, store: Store, variables: Mapping[str, Any]) -> dict[str, Secret]:
-        """Return all of the site's secrets by path."""
-        declared = declared_policies(variables["groups"], site_secrets(variables, self._templar))
-        owners = sorted({*declared, site_ca.OWNER})
-        return {f"{owner}/{name}": secret for owner in owners for name, secret in store.read(owner).items()}
-
-    def _exposed_to(self, host: str, held: Mapping[str, Secret], variables: Mapping[str, Any]) -> list[str]:
+    def _exposed_to(self, host: str, held: Mapping[str, Secret]) -> list[str]:
         """Return the secrets exposed to a host, except those that must be changed manually. Raises SecretsError."""
-        if host not in variables["hostvars"]:
+        if host not in self.variables["hostvars"]:
             raise SecretsError(f"{host}: is not in this inventory, which is needed to determine the secrets it had")
-        lost = variables["hostvars"][host]
-        site = Inventory(variables, self._templar).groups_with_hosts()
+        lost = self.variables["hostvars"][host]
+        site = Inventory(self.variables, self._templar).groups_with_hosts()
         services = catalogue.load(check=False).host_services(lost["group_names"], site)
         used = lost.get("credentials_files") or []
         exposed = exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
@@ -118,34 +98,25 @@ class ActionModule(ActionBase):
             self._display.warning(f"{host} also had access to {', '.join(manual)}, which you must change manually")
         return [path for path in exposed if path not in manual]
 
-    def _apply_state(
-        self, store: Store, held: Mapping[str, Secret], arguments: Mapping[str, Any], site: str
-    ) -> dict[str, Any]:
-        run = secrets_rotation.Run(
-            controller.name(),
-            datetime.now(UTC),
-            frozenset(
-                s.journal.controller for s in held.values() if s.journal and controller.has_exited(s.journal.controller)
-            ),
-            arguments["take_over"],
-        )
+    def _apply_state(self, held: Mapping[str, Secret], arguments: Mapping[str, Any]) -> dict[str, Any]:
+        holders = {secret.journal.controller for secret in held.values() if secret.journal}
+        dead = frozenset(filter(controller.has_exited, holders))
+        run = secrets_rotation.Run(controller.name(), datetime.now(UTC), dead, arguments["take_over"])
         state, phase = arguments["state"], arguments["phase"]
         if state == "listed":
             report = _report(held)
             return {"changed": False, "rotations": report, "table": _table(report, run.now)}
-        owned = {path: s for path, s in held.items() if s.journal and s.journal.controller == run.controller}
         named = [part for path in arguments["secrets"] for part in site_ca.expand_path(held, path)]
-        at_phase = {
-            path: s for path, s in owned.items() if secrets_rotation.remaining(s)[:1] == ((phase,) if phase else ())
-        }
         if state in ("started", "aborted"):
             selected = secrets_rotation.select_secrets(
                 held, named, run.now, _managed_secrets(), only_due=arguments["due"]
             )
         else:
-            selected = at_phase
+            owned = {path: s for path, s in held.items() if s.journal and s.journal.controller == run.controller}
+            upcoming = (phase,) if phase else ()
+            selected = {path: s for path, s in owned.items() if secrets_rotation.remaining(s)[:1] == upcoming}
         rotation = uuid.uuid4().hex[:12]
-        authority = _new_ca_values(selected, held, arguments["secrets"], site, run.now) if state == "started" else {}
+        authority = self._new_ca_values(selected, held, arguments["secrets"], run.now) if state == "started" else {}
 
         def change(path: str, secret: Secret) -> Secret:
             if state == "started":
@@ -157,7 +128,7 @@ class ActionModule(ActionBase):
                 return secrets_rotation.close(path, secret, run)
             return (secrets_rotation.enter if state == "entered" else secrets_rotation.finish)(path, secret, phase, run)
 
-        after = _apply_change(store, selected, change, check=self._task.check_mode)
+        after = self._apply_change(selected, change)
         # A closed rotation has no journal left to report.
         outcome = {"changed": after != dict(selected), "rotations": _report(selected if state == "closed" else after)}
         if state == "entered":
@@ -167,9 +138,34 @@ class ActionModule(ActionBase):
             )
         return outcome
 
-    def _fence(
-        self, owner: str, held: Mapping[str, Secret], take_over: bool, task_vars: dict[str, Any] | None
-    ) -> dict[str, Any]:
+    def _apply_change(self, chosen: Mapping[str, Secret], change: Change) -> dict[str, Secret]:
+        """Change the secrets, in one transaction per owner. In check mode, only validate the changes."""
+        # Validate every change before writing any.
+        after = {path: change(path, secret) for path, secret in chosen.items()}
+
+        def apply_changes(owner: str, held: MutableMapping[str, Secret]) -> None:
+            for path in chosen:
+                path_owner, name = split_path(path)
+                if path_owner == owner:
+                    held[name] = after[path] = change(path, held[name])
+
+        if not self._task.check_mode:
+            for owner in dict.fromkeys(split_path(path)[0] for path in chosen):
+                update(self.store, owner, partial(apply_changes, owner))
+        return after
+
+    def _new_ca_values(
+        self, chosen: Mapping[str, Secret], held: Mapping[str, Secret], names: Sequence[str], now: datetime
+    ) -> dict[str, str]:
+        """Return new values for the CA's parts at a rotation's start. They must match, so all are generated here."""
+        ca = [path for path, secret in chosen.items() if split_path(path)[0] == site_ca.OWNER and not secret.journal]
+        if not ca:
+            return {}
+        if not any(ca == site_ca.expand_path(held, name) for name in names if name in site_ca.ROTATIONS):
+            raise SecretsError(f"{ca[0]}: is part of the CA; specify {' or '.join(site_ca.ROTATIONS)} to rotate it")
+        return site_ca.new_values(held, ca, self.site_name, now)
+
+    def _fence(self, owner: str, held: Mapping[str, Secret], take_over: bool) -> dict[str, Any]:
         """Take the rotation lease on the host, which then refuses other runs."""
         controller_name = controller.name()
         owned = [secret for path, secret in held.items() if split_path(path)[0] == owner]
@@ -181,16 +177,11 @@ class ActionModule(ActionBase):
         )
         lease = _FINAL_LEASE if last else secrets_rotation.LEASE
         module |= {"lease": int(lease.total_seconds()), "take_over": take_over}
-        outcome = self._call_module(module, task_vars)
+        acquire = partial(self._execute_module, "holdfast.platform.rotation", task_vars=self.variables)
+        outcome: dict[str, Any] = acquire(module_args=module)
         # Only the controller can detect that the lease holder was a local run that has died.
         if "holder" in outcome and controller.has_exited(outcome["holder"]):
-            outcome = self._call_module(module | {"gone": [outcome["holder"]]}, task_vars)
-        return outcome
-
-    def _call_module(self, module: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        outcome: dict[str, Any] = self._execute_module(
-            "holdfast.platform.rotation", module_args=module, task_vars=task_vars
-        )
+            outcome = acquire(module_args=module | {"gone": [outcome["holder"]]})
         return outcome
 
 
@@ -198,39 +189,6 @@ def _managed_secrets() -> frozenset[str]:
     """Return the secrets that one of the collection's services applies in its `rotate` entry point."""
     services = catalogue.load(check=False).services.values()
     return frozenset(f"{s.name}/{secret.name}" for s in services if "rotate" in s.operations for secret in s.secrets)
-
-
-def _apply_change(store: Store, chosen: Mapping[str, Secret], change: Change, *, check: bool) -> dict[str, Secret]:
-    """Change the secrets, in one transaction per owner. In check mode, only validate the changes."""
-    owners: dict[str, list[str]] = {}
-    for path in chosen:
-        owners.setdefault(split_path(path)[0], []).append(path)
-    after: dict[str, Secret] = {}
-    for path, secret in chosen.items():  # validate every change before writing any
-        after[path] = change(path, secret)
-    if check:
-        return after
-
-    def apply_changes(held: MutableMapping[str, Secret], paths: Iterable[str]) -> None:
-        for path in paths:
-            name = split_path(path)[1]
-            held[name] = after[path] = change(path, held[name])
-
-    for owner, paths in owners.items():
-        update(store, owner, partial(apply_changes, paths=paths))
-    return after
-
-
-def _new_ca_values(
-    chosen: Mapping[str, Secret], held: Mapping[str, Secret], names: Sequence[str], site: str, now: datetime
-) -> dict[str, str]:
-    """Return new values for the CA's parts at the start of a rotation. They must match, so all are generated here."""
-    ca = [path for path, secret in chosen.items() if split_path(path)[0] == site_ca.OWNER and secret.journal is None]
-    if not ca:
-        return {}
-    if not any(ca == site_ca.expand_path(held, name) for name in names if name in site_ca.ROTATIONS):
-        raise SecretsError(f"{ca[0]}: is part of the CA; specify {' or '.join(site_ca.ROTATIONS)} to rotate it")
-    return site_ca.new_values(held, ca, site, now)
 
 
 def _report(secrets: Mapping[str, Secret]) -> list[dict[str, Any]]:

@@ -5,19 +5,18 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, MutableMapping
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ansible.errors import AnsibleActionFail, AnsibleError
+from ansible.errors import AnsibleError
 from ansible.parsing.vault import is_encrypted
-from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import importing
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
     Policy,
     Secret,
@@ -27,8 +26,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
     declared_policies,
-    open_store,
     passwords,
+    plain,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits, problems
 
@@ -39,45 +38,37 @@ ARGUMENTS = {
 }
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.secrets_import`."""
 
     BYPASS_HOST_LOOP = True  # once per play
     _requires_connection = False
+    argument_spec = ARGUMENTS
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Read and validate the file, then import its values."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, arguments = self.validate_argument_spec(ARGUMENTS)
-        variables = task_vars or {}
         file = Path(arguments["file"])
-        try:
-            extra = json.loads(json.dumps(arguments["extra"]))  # convert to plain strings
-            policies: dict[str, Policy | None] = {
-                f"{owner}/{name}": policy
-                for owner, declared in declared_policies(variables["groups"], extra).items()
-                for name, policy in declared.items()
-            }
-            policies |= {f"{site_ca.OWNER}/{name}": None for name in (*site_ca.ROOT, *site_ca.INTERMEDIATE)}
-            values = self._values(file, variables, policies)
-            importing.check(values, policies, str(file))
-            created, replaced = self._import_values(values, policies, variables, replace=arguments["replace"])
-        except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
-        if file.stat().st_mode & 0o077:
-            result.setdefault("warnings", []).append(f"{file}: is readable by other users; remove it, or chmod 600")
+        policies: dict[str, Policy | None] = {
+            f"{owner}/{name}": policy
+            for owner, declared in declared_policies(self.variables["groups"], plain(arguments["extra"])).items()
+            for name, policy in declared.items()
+        }
+        policies |= {f"{site_ca.OWNER}/{name}": None for name in (*site_ca.ROOT, *site_ca.INTERMEDIATE)}
+        values = self._values(file, policies)
+        importing.check(values, policies, str(file))
+        created, replaced = self._import_values(values, policies, replace=arguments["replace"])
         changes = {"created": created, "replaced": replaced}
-        result.update(changed=bool(created or replaced), **changes)
+        result: dict[str, Any] = {"changed": bool(created or replaced), **changes}
+        if file.stat().st_mode & 0o077:
+            result["warnings"] = [f"{file}: is readable by other users; remove it, or chmod 600"]
         result["unchanged"] = sorted(values.keys() - {*created, *replaced})
         if result["changed"]:
             after = "".join(f"{path} {change}\n" for change, paths in changes.items() for path in paths)
             result["diff"] = {"before": "", "after": after, "after_header": "secrets imported"}
         return result
 
-    def _values(
-        self, file: Path, variables: Mapping[str, Any], policies: Mapping[str, Policy | None]
-    ) -> dict[str, str]:
-        library = passwords(variables, self._templar, self._loader)
+    def _values(self, file: Path, policies: Mapping[str, Policy | None]) -> dict[str, str]:
+        library = passwords(self.variables, self._templar, self._loader)
 
         def decrypt(text: str | bytes) -> str:
             try:
@@ -93,16 +84,9 @@ class ActionModule(ActionBase):
         return importing.parse(text, str(file), policies, decrypt)
 
     def _import_values(
-        self,
-        values: Mapping[str, str],
-        policies: Mapping[str, Policy | None],
-        variables: Mapping[str, Any],
-        *,
-        replace: bool,
+        self, values: Mapping[str, str], policies: Mapping[str, Policy | None], *, replace: bool
     ) -> tuple[list[str], list[str]]:
         """Import the values of all owners, or of none if any is invalid. Returns the created and replaced paths."""
-        store = open_store(variables, self._templar, self._loader)
-        site = str(self._templar.template(variables.get("site_name")) or "holdfast")
         now = datetime.now(UTC)
         owners: dict[str, dict[str, str]] = {}
         for path, value in values.items():
@@ -117,12 +101,12 @@ class ActionModule(ActionBase):
                     "changed. To replace it with the value from the file, set secrets_import_replace=true"
                 )
             if owner == site_ca.OWNER:
-                site_ca.fill_authority(dict(held), site, now)  # verify that the CA's parts match
+                site_ca.fill_authority(dict(held), self.site_name, now)  # verify that the CA's parts match
             return outcome
 
-        outcome = {owner: import_owner(owner, dict(store.read(owner))) for owner in sorted(owners)}
+        outcome = {owner: import_owner(owner, dict(self.store.read(owner))) for owner in sorted(owners)}
         if not self._task.check_mode:  # every owner passed validation
-            outcome = {owner: update(store, owner, partial(import_owner, owner)) for owner in outcome}
-        return [path for created, _ in outcome.values() for path in created], [
-            path for _, new in outcome.values() for path in new
-        ]
+            outcome = {owner: update(self.store, owner, partial(import_owner, owner)) for owner in outcome}
+        created = [path for paths, _ in outcome.values() for path in paths]
+        replaced = [path for _, paths in outcome.values() for path in paths]
+        return created, replaced

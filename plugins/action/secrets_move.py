@@ -8,12 +8,9 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import moving
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import BACKENDS, open_backend
 
 ARGUMENTS = {
@@ -23,44 +20,32 @@ ARGUMENTS = {
 }
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.secrets_move`."""
 
     BYPASS_HOST_LOOP = True  # once per play
     _requires_connection = False
+    argument_spec = ARGUMENTS
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Compare the backends, copy the secrets, and verify the result."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, arguments = self.validate_argument_spec(ARGUMENTS)
-        variables = task_vars or {}
-        (origin,) = (name for name in BACKENDS if name != arguments["to"])
-        try:
-            source, target = (
-                open_backend(name, variables, self._templar, self._loader) for name in (origin, arguments["to"])
-            )
-            source_secrets = moving.content(source)
-            plan = moving.plan(
-                source_secrets,
-                moving.content(target),
-                datetime.now(UTC),
-                controller.has_exited,
-                replace=arguments["replace"],
-            )
-            if not self._task.check_mode:
-                moving.migrate(source, target, plan, remove=arguments["remove"])
-        except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
-        result.update(
-            changed=bool(plan.copy or arguments["remove"]),
-            moved=plan.copy,
-            equal=sorted(source_secrets.keys() - set(plan.copy)),
-            kept=plan.kept,
-            removed=sorted(source_secrets) if arguments["remove"] else [],
+        to = arguments["to"]
+        (origin,) = (name for name in BACKENDS if name != to)
+        source, target = (open_backend(name, self.variables, self._templar, self._loader) for name in (origin, to))
+        source_secrets, target_secrets = moving.content(source), moving.content(target)
+        plan = moving.plan(
+            source_secrets, target_secrets, datetime.now(UTC), controller.has_exited, replace=arguments["replace"]
         )
-        used = str(self._templar.template(variables.get("secrets_backend")) or "files")
-        if used != arguments["to"]:
-            result["msg"] = (
-                f"Set secrets_backend: {arguments['to']}. Until then, runs still use '{used}', and the backends diverge"
-            )
+        if not self._task.check_mode:
+            moving.migrate(source, target, plan, remove=arguments["remove"])
+        result: dict[str, Any] = {
+            "changed": bool(plan.copy or arguments["remove"]),
+            "moved": plan.copy,
+            "equal": sorted(source_secrets.keys() - set(plan.copy)),
+            "kept": plan.kept,
+            "removed": sorted(source_secrets) if arguments["remove"] else [],
+        }
+        used = str(self.setting("secrets_backend") or "files")
+        if used != to:
+            result["msg"] = f"Set secrets_backend: {to}. Until then, runs still use '{used}', and the backends diverge"
         return result

@@ -7,18 +7,15 @@ from __future__ import annotations
 
 import hashlib
 import shlex
-import subprocess
 from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import known_hosts
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
+from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import jumps, known_hosts
 
 OWNER, NAME = "base", "ssh_host_keys"
 ARGUMENTS = {
@@ -27,40 +24,32 @@ ARGUMENTS = {
 }
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.ssh_host_keys`."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    argument_spec = ARGUMENTS
+
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Run the module on the host, then update the known_hosts files on the controller."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, arguments = self.validate_argument_spec(ARGUMENTS)
-        state, check = arguments["state"], bool(self._task.check_mode)
+        state = arguments["state"]
         files = [Path(file).expanduser() for file in arguments["known_hosts"]]
         if missing := [file for file in files if not file.is_file()]:
             raise AnsibleActionFail(f"known_hosts: {missing[0]} does not exist; create it with an entry for each host")
-        call = {"state": state, "generations": self._generations(task_vars or {}, check=check)}
-        response = result_cache.execute_cached(self, "ssh_host_keys", call, task_vars or {})
+        call = {"state": state, "generations": self._generations()}
+        response = result_cache.execute_cached(self, "ssh_host_keys", call, self.variables)
         if response.get("failed"):
-            return {**result, **response}
+            return response
         try:
             changed = self._update_known_hosts(state, files, response)
         except OSError as error:
             raise AnsibleActionFail(f"{error.filename}: cannot be updated with the host's keys: {error}") from error
-        return {**result, **response, "known_hosts": changed, "changed": response["changed"] or bool(changed)}
+        return {**response, "known_hosts": changed, "changed": response["changed"] or bool(changed)}
 
-    def _generations(self, variables: dict[str, Any], *, check: bool) -> dict[str, str]:
+    def _generations(self) -> dict[str, str]:
         """Return the generation names. They are hashes, so they reveal no part of the secret's values."""
-        try:
-            store = open_store(variables, self._templar, self._loader)
-            secret = store.read(OWNER).get(NAME)
-        except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
+        secret = self.required_secret(OWNER, NAME)
         if secret is None:
-            if check:
-                return {"current": "none"}
-            raise AnsibleActionFail(
-                f"{OWNER}/{NAME}: is not in {store.describe(OWNER)}; run holdfast.platform.secrets to generate it"
-            )
+            return {"current": "none"}
         versions = {"current": secret.current, "next": secret.next, "previous": secret.previous}
         return {
             version: hashlib.sha256(value.encode()).hexdigest()[:12] for version, value in versions.items() if value
@@ -85,7 +74,6 @@ class ActionModule(ActionBase):
             for name in ("ssh_args", "ssh_common_args", "ssh_extra_args")
             for part in shlex.split(option(name) or "")
         ]
-        argv = [option("ssh_executable") or "ssh", *arguments, "-G", str(option("host"))]
-        output = subprocess.run(argv, capture_output=True, text=True, check=False).stdout
+        output = jumps.effective_config([option("ssh_executable") or "ssh", *arguments, str(option("host"))])
         setting = next((line for line in output.splitlines() if line.startswith("userknownhostsfile ")), "")
         return [Path(file).expanduser() for file in setting.split()[1:]]

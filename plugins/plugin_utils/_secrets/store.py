@@ -27,12 +27,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     split_path,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import (
-    Catalogue,
-    CatalogueError,
-    SecretPolicy,
-    load,
-)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import SecretPolicy, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import format_duration
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
@@ -63,8 +58,7 @@ def open_backend(backend: str, variables: Mapping[str, Any], templar: Any, loade
         from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import vault_kv  # noqa: PLC0415
 
         site = str(templar.template(variables.get("site_name")) or "site")
-        configured = templar.template(variables.get("secrets_kv"))
-        return vault_kv.VaultKV(vault_kv.Settings.of(json.loads(json.dumps(configured)), site))  # plain strings
+        return vault_kv.VaultKV(vault_kv.Settings.of(plain(templar.template(variables.get("secrets_kv"))), site))
     directory = templar.template(variables.get("secrets_dir"))
     if not directory:
         directory = beside_site(variables, "secrets")
@@ -169,7 +163,7 @@ def read_secret(
 
 def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]] | None = None) -> Policy | None:
     """Return the policy from the owner's descriptor or the site's declarations, or None for an undeclared secret."""
-    service = _catalogue().services.get(owner)
+    service = load(check=False).services.get(owner)
     declared = {secret.name: _policy(secret) for secret in service.secrets} if service else {}
     for key, data in (extra or {}).get(owner, {}).items():
         declared.setdefault(key, Policy.of(data or {}, f"site_secrets.{owner}.{key}"))
@@ -178,10 +172,13 @@ def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]
 
 def site_secrets(variables: Mapping[str, Any], templar: Any) -> dict[str, dict[str, Any]]:
     """Return the site's own secret declarations (`site_secrets`), as plain strings and numbers."""
-    configured: dict[str, dict[str, Any]] = json.loads(
-        json.dumps(templar.template(variables.get("site_secrets")) or {})
-    )
+    configured: dict[str, dict[str, Any]] = plain(templar.template(variables.get("site_secrets")) or {})
     return configured
+
+
+def plain(value: Any) -> Any:
+    """Return a value as plain strings and numbers, without Ansible's tags, which a backend cannot serialize."""
+    return json.loads(json.dumps(value))
 
 
 def declared_policies(
@@ -191,7 +188,7 @@ def declared_policies(
 
     groups: the inventory's groups with their hosts; empty groups are ignored. extra: the site's raw declarations.
     """
-    catalogue = _catalogue()
+    catalogue = load(check=False)
     declared: dict[str, dict[str, Policy]] = {}
     placed = catalogue.site_services(name for name, hosts in groups.items() if hosts)
     for secret in catalogue.secrets_of(service.name for service in placed):
@@ -208,10 +205,6 @@ def declared_policies(
 
 def declared_certificates(service: str) -> dict[str, dict[str, Any]]:
     """Return the certificates in a service's descriptor, by name, in the format of the task option."""
-    try:
-        certificates = _catalogue().certificates_of(service)
-    except CatalogueError as error:
-        raise SecretsError(str(error)) from error
     return {
         certificate.name: {
             "owner": certificate.owner,
@@ -219,7 +212,7 @@ def declared_certificates(service: str) -> dict[str, dict[str, Any]]:
             "usage": list(certificate.usage),
             "names": list(certificate.names),
         }
-        for certificate in certificates
+        for certificate in load(check=False).certificates_of(service)
     }
 
 
@@ -227,13 +220,6 @@ def _mapping(value: Any, where: str) -> Mapping[str, Any]:
     if not isinstance(value, Mapping):
         raise SecretsError(f"{where}: must be a mapping")
     return value
-
-
-def _catalogue() -> Catalogue:
-    try:
-        return load(check=False)
-    except CatalogueError as error:
-        raise SecretsError(str(error)) from error
 
 
 def _policy(secret: SecretPolicy) -> Policy:

@@ -29,6 +29,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store i
     read_value,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import CatalogueError
 from tests.kv import DATA, store
 from tests.kv.fake import FakeKV
 
@@ -129,7 +130,7 @@ def test_invalid_extra_secrets_are_rejected(extra: Any, message: str) -> None:
 
 def test_declared_certificates_are_returned_for_known_services_only() -> None:
     assert declared_certificates("etcd")["etcd"]["owner"] == "etcd"
-    with pytest.raises(SecretsError, match="unknown service"):
+    with pytest.raises(CatalogueError, match="unknown service"):
         declared_certificates("ectd")
 
 
