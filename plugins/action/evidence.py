@@ -18,25 +18,13 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.utils.display import Display
 
+from ansible_collections.holdfast.platform.plugins.modules.evidence import ARGUMENTS
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
     plain,
 )
 
-ARGUMENTS = {
-    "state": {"type": "str", "choices": ["recorded", "witnessed", "read", "verified"], "default": "recorded"},
-    "operation": {"type": "str"},
-    "service": {"type": "str", "default": ""},
-    "outcome": {"type": "str", "choices": list(evidence.OUTCOMES)},
-    "id": {"type": "str"},
-    "hosts": {"type": "list", "elements": "str", "default": []},
-    "metrics": {"type": "dict", "default": {}},
-    "reasons": {"type": "dict", "default": {}},
-    "unreachable": {"type": "list", "elements": "str", "default": []},
-    "witnessed": {"type": "dict", "default": {}},
-    "last": {"type": "int", "default": 20},
-}
 COLLECTION = Path(__file__).resolve().parents[2]
 
 display = Display()

@@ -13,6 +13,7 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
+from ansible_collections.holdfast.platform.plugins.modules.rotation import ARGUMENTS
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
@@ -34,20 +35,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store i
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-
-ARGUMENTS = {
-    "state": {
-        "type": "str",
-        "choices": ["started", "entered", "finished", "closed", "aborted", "fenced", "listed"],
-        "required": True,
-    },
-    "secrets": {"type": "list", "elements": "str", "default": []},
-    "lost": {"type": "str", "default": ""},
-    "due": {"type": "bool", "default": False},
-    "phase": {"type": "str", "choices": list(secrets_rotation.PHASES)},
-    "owner": {"type": "str"},
-    "take_over": {"type": "bool", "default": False},
-}
 
 #: Lease duration on hosts after the last phase.
 _FINAL_LEASE = timedelta(seconds=30)

@@ -55,21 +55,3 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""#"""
-
-from ansible.module_utils.basic import AnsibleModule
-
-
-def main() -> None:
-    module = AnsibleModule(
-        argument_spec={
-            "state": {"type": "str", "choices": ["present", "accepted", "refused"], "default": "present"},
-            "version": {"type": "str", "choices": ["current", "next", "retired"], "default": "current"},
-            "file": {"type": "path"},
-        },
-        supports_check_mode=True,
-    )
-    module.fail_json(msg="this module can only be called through its action plugin")
-
-
-if __name__ == "__main__":
-    main()

@@ -139,25 +139,28 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host import witness
 
+#: The action plugin validates the task against these too.
+ARGUMENTS = {
+    "state": {"type": "str", "choices": ["recorded", "witnessed", "read", "verified"], "default": "recorded"},
+    "operation": {"type": "str"},
+    "service": {"type": "str", "default": ""},
+    "outcome": {"type": "str", "choices": ["started", "succeeded", "failed"]},
+    "id": {"type": "str"},
+    "hosts": {"type": "list", "elements": "str", "default": []},
+    "metrics": {"type": "dict", "default": {}},
+    "reasons": {"type": "dict", "default": {}},
+    "unreachable": {"type": "list", "elements": "str", "default": []},
+    "witnessed": {"type": "dict", "default": {}},
+    "last": {"type": "int", "default": 20},
+    "chain": {"type": "str"},
+    "sequence": {"type": "int"},
+    "hash": {"type": "str"},
+}
+
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={
-            "state": {"type": "str", "choices": ["recorded", "witnessed", "read", "verified"], "default": "recorded"},
-            "operation": {"type": "str"},
-            "service": {"type": "str", "default": ""},
-            "outcome": {"type": "str", "choices": ["started", "succeeded", "failed"]},
-            "id": {"type": "str"},
-            "hosts": {"type": "list", "elements": "str", "default": []},
-            "metrics": {"type": "dict", "default": {}},
-            "reasons": {"type": "dict", "default": {}},
-            "unreachable": {"type": "list", "elements": "str", "default": []},
-            "witnessed": {"type": "dict", "default": {}},
-            "last": {"type": "int", "default": 20},
-            "chain": {"type": "str"},
-            "sequence": {"type": "int"},
-            "hash": {"type": "str"},
-        },
+        argument_spec=ARGUMENTS,
         required_if=[
             ("state", "recorded", ("operation", "outcome")),
             ("state", "witnessed", ("chain", "sequence", "hash")),

@@ -163,29 +163,32 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import fence
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
+#: The action plugin validates the task against these too.
+ARGUMENTS = {
+    "state": {
+        "type": "str",
+        "choices": ["started", "entered", "finished", "closed", "aborted", "fenced", "listed"],
+        "required": True,
+    },
+    "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
+    "lost": {"type": "str", "default": ""},
+    "due": {"type": "bool", "default": False},
+    "phase": {
+        "type": "str",
+        "choices": ["prepared", "added", "verified", "switched", "drained", "retired"],
+    },
+    "owner": {"type": "str"},
+    "take_over": {"type": "bool", "default": False},
+    "controller": {"type": "str"},
+    "token": {"type": "int", "no_log": False},
+    "lease": {"type": "int"},
+    "gone": {"type": "list", "elements": "str", "default": []},
+}
+
 
 def main() -> None:
     module = AnsibleModule(
-        argument_spec={
-            "state": {
-                "type": "str",
-                "choices": ["started", "entered", "finished", "closed", "aborted", "fenced", "listed"],
-                "required": True,
-            },
-            "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
-            "lost": {"type": "str", "default": ""},
-            "due": {"type": "bool", "default": False},
-            "phase": {
-                "type": "str",
-                "choices": ["prepared", "added", "verified", "switched", "drained", "retired"],
-            },
-            "owner": {"type": "str"},
-            "take_over": {"type": "bool", "default": False},
-            "controller": {"type": "str"},
-            "token": {"type": "int", "no_log": False},
-            "lease": {"type": "int"},
-            "gone": {"type": "list", "elements": "str", "default": []},
-        },
+        argument_spec=ARGUMENTS,
         required_if=[
             ("state", "entered", ("phase",)),
             ("state", "finished", ("phase",)),
