@@ -15,8 +15,8 @@ import string
 import time
 import uuid
 from collections.abc import Callable, Mapping, MutableMapping
-from contextlib import AbstractContextManager
-from dataclasses import asdict, dataclass, field, replace
+from contextlib import AbstractContextManager, suppress
+from dataclasses import asdict, dataclass, field, fields, replace
 from datetime import datetime
 from typing import Any, Protocol, TypeVar
 
@@ -85,19 +85,16 @@ class Policy:
     @classmethod
     def of(cls, data: Mapping[str, Any], where: str) -> Policy:
         """Parse a policy from a descriptor or file. Raises SecretsError with `where`, the key and the fix."""
-        defaults = {"length": 32, "alphabet": "alnum", "lifetime": None, "rotation": "replace", "kind": "text"}
+        valid_keys = [item.name for item in fields(cls)]
         for key in data:
-            if key not in defaults:
-                raise SecretsError(f"{where}: unknown key '{key}'; valid keys are {', '.join(defaults)}")
-        policy = cls(**{**defaults, **data})
+            if key not in valid_keys:
+                raise SecretsError(f"{where}: unknown key '{key}'; valid keys are {', '.join(valid_keys)}")
+        policy = cls(**data)
         if not isinstance(policy.length, int) or isinstance(policy.length, bool) or not 8 <= policy.length <= 4096:
             raise SecretsError(f"{where}: length is {policy.length!r}, but must be a number from 8 to 4096")
-        if policy.alphabet not in ALPHABETS:
-            raise SecretsError(f"{where}: alphabet is {policy.alphabet!r}, but must be one of {', '.join(ALPHABETS)}")
-        if policy.kind not in KINDS:
-            raise SecretsError(f"{where}: kind is {policy.kind!r}, but must be one of {', '.join(KINDS)}")
-        if policy.rotation not in ROTATIONS:
-            raise SecretsError(f"{where}: rotation is {policy.rotation!r}, but must be one of {', '.join(ROTATIONS)}")
+        for key, choices in (("alphabet", ALPHABETS), ("kind", KINDS), ("rotation", ROTATIONS)):
+            if (value := getattr(policy, key)) not in choices:
+                raise SecretsError(f"{where}: {key} is {value!r}, but must be one of {', '.join(choices)}")
         if policy.lifetime is not None:
             try:
                 parse_duration(str(policy.lifetime))
@@ -245,17 +242,12 @@ def update(store: Store, owner: str, change: Callable[[MutableMapping[str, Secre
 
     After a conflict with a concurrent writer, `change` is called again on the new state. Raises SecretsError.
     """
-    for attempt in range(ATTEMPTS):
-        try:
-            with store.transaction(owner) as stored:
-                result = change(stored)
-        except ConflictError:
-            if attempt + 1 == ATTEMPTS:
-                raise
-            time.sleep(secrets.randbelow(200) / 1000)  # jitter, so that the writers do not collide again
-        else:
-            return result
-    raise AssertionError("not reached")
+    for _ in range(ATTEMPTS - 1):
+        with suppress(ConflictError), store.transaction(owner) as stored:
+            return change(stored)
+        time.sleep(secrets.randbelow(200) / 1000)  # jitter, so that the writers do not collide again
+    with store.transaction(owner) as stored:
+        return change(stored)
 
 
 def check_name(kind: str, name: object) -> str:
@@ -319,9 +311,7 @@ def _pem(kind: str, number: int | None = None) -> str:
     """Return a P-256 key, plus a self-signed certificate for `ca`. number: the private value; random by default."""
     curve = ec.SECP256R1()
     key = ec.generate_private_key(curve) if number is None else ec.derive_private_key(number, curve)
-    text = key.private_bytes(
-        serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    ).decode()
+    text = authority.key_pem(key)
     return text + authority.self_signed_certificate(key) if kind == "ca" else text
 
 
@@ -346,14 +336,9 @@ def ssh_public_key(private: str) -> str:
     return key.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH).decode()
 
 
-def missing(present: Mapping[str, Secret], declared: Mapping[str, Policy]) -> list[str]:
-    """Return the sorted names that are declared but do not exist."""
-    return sorted(declared.keys() - present.keys())
-
-
 def fill(held: MutableMapping[str, Secret], declared: Mapping[str, Policy], now: datetime) -> list[str]:
     """Generate the missing secrets, update the policies of existing ones, and return the generated names."""
-    generated = missing(held, declared)
+    generated = sorted(declared.keys() - held.keys())
     for name in generated:
         held[name] = Secret(current=generate(declared[name]), created=stamp(now), policy=declared[name])
     for name, policy in declared.items():

@@ -20,7 +20,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     check_name,
     fill,
     generate,
-    missing,
     placeholder,
     split_path,
     ssh_private_key,
@@ -208,7 +207,6 @@ def test_fill_generates_only_missing_secrets(
     present: dict[str, Secret], declared: dict[str, Policy], generated: list[str]
 ) -> None:
     secrets = dict(present)
-    assert missing(secrets, declared) == generated
     assert fill(secrets, declared, NOW) == generated
     assert secrets.keys() == {*present, *generated}
     assert all(secrets[name] == secret for name, secret in present.items())
