@@ -14,7 +14,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from ipaddress import IPv4Address, IPv6Address, ip_address
+from ipaddress import ip_address
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature
@@ -119,14 +119,14 @@ def make_intermediate(site: str, root: Pair, now: datetime) -> Pair:
     return Pair(certificate_pem(certificate), key_pem(key))
 
 
-def self_signed_certificate(key: ec.EllipticCurvePrivateKey, now: datetime | None = None) -> str:
+def self_signed_certificate(key: ec.EllipticCurvePrivateKey) -> str:
     """Create a self-signed CA certificate for one application: valid for ten years, signs only leaf certificates.
 
     The subject is derived from the key, so that two such CAs are never confused.
     """
     identifier = x509.SubjectKeyIdentifier.from_public_key(key.public_key()).digest.hex()
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"ca-{identifier[:16]}")])
-    now = now or datetime.now(UTC)
+    now = datetime.now(UTC)
     return certificate_pem(_ca(name, name, key.public_key(), key, path_length=0, now=now, end=now + ROOT_LIFETIME))
 
 
@@ -195,8 +195,7 @@ def _verification_error(chain: str, root: str) -> str:
 
 def certificate_due(pem: str, now: datetime) -> bool:
     """Return whether two thirds of a certificate's lifetime have passed."""
-    certificate = _load(pem, "certificate")
-    return now >= _renew_at(certificate)
+    return now >= _renew_at(_load(pem, "certificate"))
 
 
 def needs_issue(
@@ -223,8 +222,10 @@ def needs_issue(
         return "not valid yet"
     if now >= leaf.not_valid_after_utc:
         return "expired"
-    if reason := _difference(set(wanted.names), names):
-        return reason
+    if missing := set(wanted.names) - names:
+        return f"{_LACKS} {_listed(missing)}"
+    if unexpected := names - set(wanted.names):
+        return f"{_SURPLUS} {_listed(unexpected)}"
     if usage != set(wanted.usage):
         return f"usage is {_listed(usage)}, expected {_listed(wanted.usage)}"
     if leaf.not_valid_after_utc - leaf.not_valid_before_utc - BACKDATE > wanted.lifetime:
@@ -267,7 +268,7 @@ def sign(request: str, authority: Authority, wanted: CertificateSpec, now: datet
         .not_valid_before(max(start, intermediate.not_valid_before_utc))
         .not_valid_after(min(now + wanted.lifetime, intermediate.not_valid_after_utc))
         .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-        .add_extension(_key_usage(digital_signature=True), critical=True)
+        .add_extension(_key_usage(ca=False), critical=True)
         .add_extension(x509.ExtendedKeyUsage([USAGES[usage] for usage in wanted.usage]), critical=False)
         .add_extension(x509.SubjectAlternativeName(_general_names(wanted.names)), critical=not label)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(public_key), critical=False)
@@ -281,7 +282,7 @@ def probe(issuer: Pair, names: Sequence[str], now: datetime, lifetime: timedelta
     key = ec.generate_private_key(ec.SECP256R1())
     request = x509.CertificateSigningRequestBuilder().subject_name(x509.Name([])).sign(key, hashes.SHA256())
     desired = CertificateSpec(tuple(names), tuple(USAGES), lifetime)
-    return sign(_pem_request(request), Authority(issuer, ()), desired, now) + key_pem(key)
+    return sign(request.public_bytes(Encoding.PEM).decode(), Authority(issuer, ()), desired, now) + key_pem(key)
 
 
 def request_public_key(request: str) -> str:
@@ -304,7 +305,7 @@ def host_names(hostname: str, domain: str | None, address: str | None, extra: It
     hostname: the inventory name, short or fully qualified. The FQDN comes first, because it is used in the subject.
     """
     own = [hostname] if is_address(hostname) else [full_name(hostname, domain), hostname.partition(".")[0]]
-    extras = [str(_address(name) or full_name(name, domain)) for name in extra]
+    extras = [str(ip_address(name)) if is_address(name) else full_name(name, domain) for name in extra]
     names = [*own, *extras, *([address] if address else []), *LOCAL_NAMES]
     return tuple(dict.fromkeys(name.lower() for name in names))
 
@@ -312,14 +313,6 @@ def host_names(hostname: str, domain: str | None, address: str | None, extra: It
 def _renew_at(certificate: x509.Certificate) -> datetime:
     start = certificate.not_valid_before_utc + BACKDATE
     return start + (certificate.not_valid_after_utc - start) * 2 / 3
-
-
-def _difference(wanted: set[str], present: set[str]) -> str | None:
-    if missing := wanted - present:
-        return f"{_LACKS} {_listed(missing)}"
-    if unexpected := present - wanted:
-        return f"{_SURPLUS} {_listed(unexpected)}"
-    return None
 
 
 def _listed(words: Iterable[str]) -> str:
@@ -345,15 +338,8 @@ def _usage_of(certificate: x509.Certificate) -> set[str]:
     return {words.get(oid, oid.dotted_string) for oid in oids}
 
 
-def _address(name: str) -> IPv4Address | IPv6Address | None:
-    try:
-        return ip_address(name)
-    except ValueError:
-        return None
-
-
 def _general_names(names: Sequence[str]) -> list[x509.GeneralName]:
-    return [x509.IPAddress(address) if (address := _address(name)) else x509.DNSName(name) for name in names]
+    return [x509.IPAddress(ip_address(name)) if is_address(name) else x509.DNSName(name) for name in names]
 
 
 def _ca_name(site: str, what: str) -> x509.Name:
@@ -379,7 +365,7 @@ def _ca(
         .not_valid_before(now - BACKDATE)
         .not_valid_after(end)
         .add_extension(x509.BasicConstraints(ca=True, path_length=path_length), critical=True)
-        .add_extension(_key_usage(key_cert_sign=True, crl_sign=True), critical=True)
+        .add_extension(_key_usage(ca=True), critical=True)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(public_key), critical=False)
         .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer_key.public_key()), critical=False)
         .sign(issuer_key, hashes.SHA384())
@@ -394,13 +380,11 @@ def _authority_key_identifier(issuer: x509.Certificate) -> x509.AuthorityKeyIden
     return x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(identifier)
 
 
-def _key_usage(
-    *, digital_signature: bool = False, key_cert_sign: bool = False, crl_sign: bool = False
-) -> x509.KeyUsage:
+def _key_usage(*, ca: bool) -> x509.KeyUsage:
     return x509.KeyUsage(
-        digital_signature=digital_signature,
-        key_cert_sign=key_cert_sign,
-        crl_sign=crl_sign,
+        digital_signature=not ca,
+        key_cert_sign=ca,
+        crl_sign=ca,
         content_commitment=False,
         key_encipherment=False,
         data_encipherment=False,
@@ -434,10 +418,6 @@ def load_ca(pair: Pair, what: str) -> tuple[x509.Certificate, CaKey]:
 def certificate_pem(certificate: x509.Certificate) -> str:
     """Return a certificate as PEM."""
     return certificate.public_bytes(Encoding.PEM).decode()
-
-
-def _pem_request(request: x509.CertificateSigningRequest) -> str:
-    return request.public_bytes(Encoding.PEM).decode()
 
 
 def _normalize_pem(pem: str) -> str:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, MutableMapping
-from dataclasses import replace
+from dataclasses import astuple, replace
 from datetime import datetime
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
@@ -17,13 +17,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority i
     make_intermediate,
     make_root,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    split_path,
-    stamp,
-)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret, split_path, stamp
 
 OWNER = "pki"
 ROOT = ("root_certificate", "root_key")
@@ -39,36 +33,33 @@ def fill_authority(held: MutableMapping[str, Secret], site: str, now: datetime) 
     """Generate the missing parts of the CA, check that it can sign, and return the generated names.
 
     An offline root key is not needed as long as the intermediate exists.
-    Raises SecretsError if the existing parts do not match, or if the root key is needed.
+    Raises PkiError if the existing parts do not match, or if the root key is needed.
     """
     created: list[str] = []
 
     def keep(names: tuple[str, str], pair: Pair) -> None:
-        for name, value in zip(names, (pair.certificate, pair.key), strict=True):
+        for name, value in zip(names, astuple(pair), strict=True):
             held[name] = Secret(current=value, created=stamp(now))
             created.append(name)
 
     if not held.keys() & {*ROOT, *INTERMEDIATE}:
         keep(ROOT, make_root(site, now))
     if ROOT[0] not in held:
-        raise SecretsError(
+        raise PkiError(
             "pki/root_certificate: is missing, but other parts of the CA exist; restore it from a backup "
             "(no host would trust a new root)"
         )
-    try:
-        if not held.keys() >= set(INTERMEDIATE):
-            if ROOT[1] not in held:
-                raise SecretsError(
-                    "pki/root_key: is offline, but is needed to create the intermediate; put the key back for one run "
-                    "(ansible-vault edit), then remove it again"
-                )
-            keep(INTERMEDIATE, make_intermediate(site, Pair(*(held[name].current for name in ROOT)), now))
-        authority = authority_of(held)
-        if authority is None:
-            raise SecretsError("pki: the CA is incomplete")
-        check_authority(authority, now)
-    except PkiError as error:
-        raise SecretsError(str(error)) from error
+    if not held.keys() >= set(INTERMEDIATE):
+        if ROOT[1] not in held:
+            raise PkiError(
+                "pki/root_key: is offline, but is needed to create the intermediate; put the key back for one run "
+                "(ansible-vault edit), then remove it again"
+            )
+        keep(INTERMEDIATE, make_intermediate(site, Pair(*(held[name].current for name in ROOT)), now))
+    authority = authority_of(held)
+    if authority is None:
+        raise PkiError("pki: the CA is incomplete")
+    check_authority(authority, now)
     for name in held.keys() & {*ROOT, *INTERMEDIATE}:
         held[name] = replace(held[name], policy=POLICY)
     return sorted(created)
@@ -95,12 +86,13 @@ def expand_path(held: Mapping[str, Secret], path: str) -> list[str]:
 
     held: all of the site's secrets by path. An offline root key is not included in the result.
     """
-    in_progress = [f"{OWNER}/{name}" for name in ROTATIONS["pki/ca"] if _is_rotating(held, f"{OWNER}/{name}")]
     if path not in ROTATIONS or not any(name.startswith(f"{OWNER}/") for name in held):
         return [path]
     named = [f"{OWNER}/{name}" for name in ROTATIONS[path] if f"{OWNER}/{name}" in held]
+    parts = [f"{OWNER}/{name}" for name in ROTATIONS["pki/ca"]]
+    in_progress = [part for part in parts if part in held and held[part].journal is not None]
     if in_progress and in_progress != named:
-        raise SecretsError(f"{path}: a rotation of {', '.join(in_progress)} is in progress; finish or abort it first")
+        raise PkiError(f"{path}: a rotation of {', '.join(in_progress)} is in progress; finish or abort it first")
     return named
 
 
@@ -108,53 +100,34 @@ def new_values(held: Mapping[str, Secret], paths: list[str], site: str, now: dat
     """Return the new values for a CA rotation, for each of the paths that `expand_path` returned.
 
     held: all of the site's secrets by path. To rotate a user-provided CA, the operator stores `next` values, either for
-    all parts or for none. Raises SecretsError if a required key is offline or the parts do not match.
+    all parts or for none. Raises PkiError if a required key is offline or the parts do not match.
     """
     held = {split_path(path)[1]: secret for path, secret in held.items() if split_path(path)[0] == OWNER}
     names = [split_path(path)[1] for path in paths]
     provided = {name: str(held[name].next) for name in names if held[name].next is not None}
     new_root = ROOT[0] in names
-    if not provided and ROOT[1] not in held:
-        raise SecretsError(_offline_message(new_root))
-    try:
-        if provided:
-            if missing := [name for name in names if name not in provided]:
-                raise SecretsError(
-                    f"pki/{missing[0]}.next: is missing, but is set for {', '.join(provided)}; set all or none"
-                )
-            values = provided
-        else:
-            root = make_root(site, now) if new_root else Pair(*(held[name].current for name in ROOT))
-            pairs = {ROOT: root, INTERMEDIATE: make_intermediate(site, root, now)}
-            values = {
-                name: value
-                for key, pair in pairs.items()
-                for name, value in zip(key, (pair.certificate, pair.key), strict=True)
-                if name in names
-            }
-        candidate = authority_of(
-            {**held, **{name: replace(held[name], next=value) for name, value in values.items()}}, "next"
+    if provided:
+        if missing := [name for name in names if name not in provided]:
+            raise PkiError(f"pki/{missing[0]}.next: is missing, but is set for {', '.join(provided)}; set all or none")
+        values = provided
+    elif ROOT[1] not in held and new_root:
+        raise PkiError(
+            "pki/root_key: is offline, so the rotation could not be rolled back; put it back for this rotation "
+            "(ansible-vault edit), or use the placeholder `gone` if the key is lost. To use your own CA, add "
+            "its parts as `next` alongside the old ones"
         )
-        if candidate is None:
-            raise SecretsError("pki: the new CA is incomplete")
-        check_authority(candidate, now)
-    except PkiError as error:
-        raise SecretsError(str(error)) from error
-    return {f"{OWNER}/{name}": value for name, value in values.items()}
-
-
-def _is_rotating(held: Mapping[str, Secret], path: str) -> bool:
-    return path in held and held[path].journal is not None
-
-
-def _offline_message(new_root: bool) -> str:
-    if not new_root:
-        return (
+    elif ROOT[1] not in held:
+        raise PkiError(
             "pki/root_key: is offline, but is needed to sign the new intermediate; put it back for one run "
             "(ansible-vault edit), then remove it again"
         )
-    return (
-        "pki/root_key: is offline, so the rotation could not be rolled back; put it back for this rotation "
-        "(ansible-vault edit), or use the placeholder `gone` if the key is lost. To use your own CA, add "
-        "its parts as `next` alongside the old ones"
-    )
+    else:
+        root = make_root(site, now) if new_root else Pair(*(held[name].current for name in ROOT))
+        parts = dict(zip(ROOT + INTERMEDIATE, astuple(root) + astuple(make_intermediate(site, root, now)), strict=True))
+        values = {name: value for name, value in parts.items() if name in names}
+    prepared = {name: replace(held[name], next=value) for name, value in values.items()}
+    candidate = authority_of({**held, **prepared}, "next")
+    if candidate is None:
+        raise PkiError("pki: the new CA is incomplete")
+    check_authority(candidate, now)
+    return {f"{OWNER}/{name}": value for name, value in values.items()}

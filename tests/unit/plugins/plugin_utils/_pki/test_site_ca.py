@@ -16,6 +16,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
     CertificateSpec,
+    PkiError,
     check_authority,
     make_root,
     needs_issue,
@@ -28,7 +29,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.site_ca imp
     fill_authority,
     new_values,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotation import (
     Run,
     abort,
@@ -83,7 +84,7 @@ def test_fill_authority_generates_only_the_missing_ca_parts(missing: set[str], r
 def test_unrecoverable_ca_is_rejected_and_left_unchanged(missing: set[str], message: str) -> None:
     secrets = {name: secret for name, secret in COMPLETE.items() if name not in missing}
     original = dict(secrets)
-    with pytest.raises(SecretsError) as error:
+    with pytest.raises(PkiError) as error:
         fill_authority(secrets, "lab", NOW)
     assert str(error.value).startswith(message)
     assert secrets == original
@@ -91,9 +92,9 @@ def test_unrecoverable_ca_is_rejected_and_left_unchanged(missing: set[str], mess
 
 def test_mismatched_or_expired_ca_is_rejected() -> None:
     secrets = {**COMPLETE, "intermediate_key": generated()["intermediate_key"]}
-    with pytest.raises(SecretsError, match="pki/intermediate_key: does not match pki/intermediate_certificate"):
+    with pytest.raises(PkiError, match="pki/intermediate_key: does not match pki/intermediate_certificate"):
         fill_authority(secrets, "lab", NOW)
-    with pytest.raises(SecretsError, match="is valid from"):
+    with pytest.raises(PkiError, match="is valid from"):
         fill_authority(dict(COMPLETE), "lab", NOW + timedelta(days=2000))
 
 
@@ -198,7 +199,7 @@ def test_rotation_path_expands_to_the_ca_parts(secrets: dict[str, Secret], path:
 
 
 def test_ca_rotation_is_refused_during_an_intermediate_rotation() -> None:
-    with pytest.raises(SecretsError, match=r"pki/ca: a rotation of pki/intermediate_certificate, .* is in progress"):
+    with pytest.raises(PkiError, match=r"pki/ca: a rotation of pki/intermediate_certificate, .* is in progress"):
         expand_path(rotated(SITE, "pki/intermediate"), "pki/ca")
 
 
@@ -235,7 +236,7 @@ OFFLINE = {name: secret for name, secret in SITE.items() if name != "pki/root_ke
 def test_renewal_fails_without_a_root_key_or_with_invalid_next_values(
     secrets: dict[str, Secret], path: str, message: str
 ) -> None:
-    with pytest.raises(SecretsError) as error:
+    with pytest.raises(PkiError) as error:
         new_values(secrets, expand_path(secrets, path), "lab", NOW)
     assert str(error.value).startswith(message)
 
@@ -271,7 +272,7 @@ def external_ca(directory: Path, usage: str) -> dict[str, Secret]:
 def test_external_ca_without_key_usage_is_rejected(tmp_path: Path) -> None:
     """Python on Debian 13 rejects such a CA, and so does every Python client on the hosts."""
     with pytest.raises(
-        SecretsError,
+        PkiError,
         match=r"servers and clients reject its certificates for .*: Path length given without key usage",
     ):
         fill_authority(external_ca(tmp_path, "nsComment=none"), "lab", datetime.now(UTC))
