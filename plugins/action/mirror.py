@@ -20,6 +20,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts impor
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
 
+COLUMNS = ("artifact", "version", "url", "sum")
 ARGUMENTS = {
     "state": {"type": "str", "choices": ["filled", "listed"], "default": "filled"},
     "source": {"type": "str", "choices": ["release", "build"], "default": "release"},
@@ -67,9 +68,7 @@ class ActionModule(ActionBase):
             directory=str(directory),
             made=missing if filling else [],
             downloads=rows,
-            table=aligned(
-                [[row[name].upper() if row is HEADER else row[name] for name in HEADER] for row in (HEADER, *rows)]
-            ),
+            table=aligned([[name.upper() for name in COLUMNS], *([row[name] for name in COLUMNS] for row in rows)]),
         )
         return result
 
@@ -83,6 +82,3 @@ class ActionModule(ActionBase):
         for name, problem in problems.items():
             self._display.warning(f"skipped {name}: {problem}")
         return [artifact for artifact in artifacts if artifact.name not in problems]
-
-
-HEADER = {name: name for name in ("artifact", "version", "url", "sum")}

@@ -13,7 +13,7 @@ import json
 import re
 import string
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -58,13 +58,13 @@ class Build:
     """The Go build recipe: packages by binary, versions by module, and build options."""
 
     binaries: Mapping[str, str]
-    modules: Mapping[str, str]
-    replace: Mapping[str, str]
-    exclude: Mapping[str, str]
-    tags: Sequence[str]
-    stamps: Mapping[str, str]
-    omit: Mapping[str, Sequence[str]]
-    sha256: Mapping[str, str]
+    modules: Mapping[str, str] = field(default_factory=dict)
+    replace: Mapping[str, str] = field(default_factory=dict)
+    exclude: Mapping[str, str] = field(default_factory=dict)
+    tags: Sequence[str] = field(default_factory=list)
+    stamps: Mapping[str, str] = field(default_factory=dict)
+    omit: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    sha256: Mapping[str, str] = field(default_factory=dict)
     edit: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def local_packages(self) -> list[str]:
@@ -375,8 +375,7 @@ def _validate(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[Problem
     if build:
         yield from _validate_build(file, key, entry)
     for key_path, text in _templates(key, entry):
-        unknown = {name for _, name, _, _ in _fields(text) if name is not None} - FIELDS
-        if unknown:
+        if unknown := _placeholders(text) - FIELDS:
             reason = f"{{{sorted(unknown)[0]}}} is not a valid placeholder"
             yield Problem(file, key_path, text, reason, f"valid placeholders: {', '.join(sorted(FIELDS))}")
 
@@ -417,19 +416,18 @@ def _validate_build(file: str, key: str, entry: Mapping[str, Any]) -> Iterator[P
 FIELDS = frozenset({"version", "major", "minor", "architecture", "program"})
 
 
-def _fields(text: str) -> list[tuple[str, str | None, str | None, str | None]]:
+def _placeholders(text: str) -> set[str]:
     try:
-        return list(string.Formatter().parse(text))
+        return {name for _, name, _, _ in string.Formatter().parse(text) if name is not None}
     except ValueError:  # an unmatched brace
-        return [("", "a brace", "", "")]
+        return {"a brace"}
 
 
 def _templates(key: str, entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the strings that may contain placeholders, with their keys."""
-    for part, names in {"release": ("url", "checksum", "member")}.items():
-        for name in names:
-            if name in entry.get(part, {}):
-                yield f"{key}.{part}.{name}", entry[part][name]
+    for name in ("url", "checksum", "member"):
+        if name in entry.get("release", {}):
+            yield f"{key}.release.{name}", entry["release"][name]
     for part in ("modules", "replace", "exclude", "stamps"):
         for name, text in entry.get("build", {}).get(part, {}).items():
             yield f"{key}.build.{part}.{name}", text
@@ -438,7 +436,6 @@ def _templates(key: str, entry: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _artifact(name: str, entry: Mapping[str, Any], go: str, file: str, pins: Mapping[str, str] | None) -> Artifact:
-    build = entry.get("build")
     artifact = Artifact(
         name=name,
         version=entry["version"],
@@ -446,19 +443,7 @@ def _artifact(name: str, entry: Mapping[str, Any], go: str, file: str, pins: Map
         install=entry.get("install", []),
         directory=entry.get("directory", "/usr/local/bin"),
         release=Release(**entry["release"]) if "release" in entry else None,
-        build=Build(
-            binaries=build["binaries"],
-            modules=build.get("modules", {}),
-            replace=build.get("replace", {}),
-            exclude=build.get("exclude", {}),
-            tags=build.get("tags", []),
-            stamps=build.get("stamps", {}),
-            omit=build.get("omit", {}),
-            sha256=build.get("sha256", {}),
-            edit=build.get("edit", {}),
-        )
-        if build
-        else None,
+        build=Build(**entry["build"]) if "build" in entry else None,
         images=[],
         file=file,
         pins=pins,
@@ -475,4 +460,4 @@ def _artifact(name: str, entry: Mapping[str, Any], go: str, file: str, pins: Map
         )
         for image, spec in entry.get("images", {}).items()
     ]
-    return Artifact(**{**vars(artifact), "images": images})
+    return replace(artifact, images=images)

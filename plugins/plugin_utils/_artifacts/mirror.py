@@ -113,9 +113,8 @@ class Mirror:
         ]
 
     def _release_rows(self, artifact: Artifact) -> Iterator[tuple[str, str]]:
-        if artifact.release:
-            for download in release.downloads(artifact, self.architecture):
-                yield download.url, f"sha256:{download.sha256}" if download.sha256 else download.checksum
+        for download in release.downloads(artifact, self.architecture):
+            yield download.url, f"sha256:{download.sha256}" if download.sha256 else download.checksum
         for image in artifact.images:
             yield image.reference, artifact.pin(image.reference) or image.digest or "not pinned"
 
@@ -296,11 +295,10 @@ def images(
     payload, files = [], {}
     for artifact, image in selected:
         by_architecture, reference = {}, image.reference
-        for architecture in ARCHITECTURES:
-            built = "build" in artifact.sources()
-            entry_dir = Mirror(directory, architecture, "build").directory_for(artifact) if built else None
-            record = _read(entry_dir) if entry_dir else None
-            if entry_dir is None or record is None:
+        for architecture in ARCHITECTURES if "build" in artifact.sources() else ():
+            entry_dir = Mirror(directory, architecture, "build").directory_for(artifact)
+            record = _read(entry_dir)
+            if record is None:
                 continue
             image_record = record["images"][image.name]
             files[image_record["sha256"]] = entry_dir / image_record["file"]

@@ -45,7 +45,7 @@ def find_new(artifacts: Sequence[Artifact], architectures: Sequence[str]) -> dic
 
 def _queries(artifact: Artifact, architectures: Sequence[str]) -> Iterator[tuple[str, Callable[[], str]]]:
     """Yield each download URL and image reference, with the function that gets its `sha256:...` from upstream."""
-    for architecture in architectures if artifact.release else ():
+    for architecture in architectures:
         for download in release.downloads(artifact, architecture):
             yield download.url, partial(_checksum, download)
     for image in artifact.images:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 import shutil
 import tarfile
@@ -14,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import web
+from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, web
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Artifact, file_name
 
 
@@ -32,7 +31,7 @@ def downloads(artifact: Artifact, architecture: str) -> list[Download]:
     """Return the downloads that provide the hosts' binaries. `sha256` is the checksum in the lock file, or empty."""
     release = artifact.release
     if release is None:
-        raise LookupError(f"{artifact.name} has no release")
+        return []
     by_url: dict[str, Download] = {}
     for binary in artifact.install:
         url, checksum, member = (
@@ -74,10 +73,12 @@ def fetch(artifact: Artifact, architecture: str, work: Path, output: Path) -> No
         file = work / file_name(download.url)
         try:
             expected = download.sha256 or published_checksum(download)
-            actual = _save(download.url, file)
+            with web.get(download.url) as response, file.open("wb") as stream:
+                shutil.copyfileobj(response, stream, 1 << 20)
         except web.RequestError as error:
             advice = f"check that {artifact.name} {artifact.version} exists, and the controller's network access"
             raise Failed(f"{error}; {advice}") from None
+        actual = archives.sha256(file)
         if actual != expected:
             raise Failed(_mismatch(artifact, architecture, download, actual, expected))
         for binary, member in download.binaries.items():
@@ -113,12 +114,3 @@ def _extract(archive: Path, member: str, target: Path) -> None:
                 shutil.copyfileobj(source, output, 1 << 20)
     except (KeyError, tarfile.TarError, zipfile.BadZipFile) as error:
         raise Failed(f"{archive.name}: {member}: {error}") from None
-
-
-def _save(url: str, target: Path) -> str:
-    digest = hashlib.sha256()
-    with web.get(url) as response, target.open("wb") as output:
-        while block := response.read(1 << 20):
-            digest.update(block)
-            output.write(block)
-    return digest.hexdigest()

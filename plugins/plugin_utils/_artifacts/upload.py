@@ -57,23 +57,21 @@ class MirrorAction(ActionBase):  # type: ignore[misc]
             arguments, payload, files = self.build_payload(params, lock, mirror, url)
         except InvalidError as error:
             raise AnsibleActionFail(str(error)) from error
+
+        def run_module(remote_files: dict[str, str]) -> dict[str, Any]:
+            module_args = {**arguments, "payload": {**payload, "files": remote_files}}
+            return dict(self._execute_module(module_args=module_args, task_vars=task_vars))
+
         try:
-            module_result = self._run_module(arguments, payload, {}, task_vars)
+            module_result = run_module({})
             if module_result.get("ask") and not self._task.check_mode and not module_result.get("failed"):
                 uploaded = {digest: self._upload(files[digest], digest) for digest in module_result["ask"]}
-                module_result = self._run_module(arguments, payload, uploaded, task_vars)
+                module_result = run_module(uploaded)
                 result["round_trips"] = 2 + len(uploaded)
         finally:
             self._remove_tmp_path(self._connection._shell.tmpdir)
         module_result.pop("ask", None)
         return {**result, **module_result}
-
-    def _run_module(
-        self, arguments: dict[str, Any], payload: dict[str, Any], files: dict[str, str], variables: Any
-    ) -> dict[str, Any]:
-        module_args = {**arguments, "payload": {**payload, "files": files}}
-        module_result: dict[str, Any] = self._execute_module(module_args=module_args, task_vars=variables)
-        return module_result
 
     def _upload(self, file: Path, digest: str) -> str:
         """Upload a file to a location that the module can read, and return its remote path."""
