@@ -73,15 +73,15 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecat
 from ansible_collections.holdfast.platform.plugins.plugin_utils._postgresql import accounts as postgresql
 from ansible_collections.holdfast.platform.plugins.plugin_utils._redis import accounts as redis
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import Users
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, Problem
 
 #: The services whose accounts need more than their descriptor can express.
 FORMATS: dict[str, Callable[[Users], Any]] = {"postgresql": postgresql.accounts, "redis": redis.accounts}
 
 
-class LookupModule(SiteLookup):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.accounts', service, users)`."""
 
     def find(self, terms: list[Any]) -> list[Any]:
@@ -90,8 +90,10 @@ class LookupModule(SiteLookup):
         if len(terms) != 2 or not isinstance(terms[0], str) or not isinstance(terms[1], Mapping):
             raise AnsibleError("expected a service and one mapping of users")
         service = self.catalogue.service(terms[0])
-        with reader(self.variables, self._templar, self._loader) as read:
-            users = Users(service, terms[1], read)
+        users = Users(service, terms[1], self.read)
+        try:
             if self.get_option("drained"):
                 return [users.drained(controller.name(), self.inventory.credential_holders)]
             return [FORMATS[service.name](users) if service.name in FORMATS else users.accounts()]
+        except InvalidValueError as error:
+            raise AnsibleError(str(Problem("inventory", *error.args))) from None

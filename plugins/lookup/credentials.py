@@ -55,37 +55,35 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, split_path
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import is_own
 
 CA = "/etc/holdfast/ca.crt"  # role base
 
 
-class LookupModule(SiteLookup):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.credentials', list)`."""
 
     def find(self, terms: list[Any]) -> list[list[dict[str, Any]]]:
         """Return the completed credentials, wrapped in a one-item list."""
         phase, version = self.get_option("phase"), self.get_option("version")
         credentials = []
-        with reader(self.variables, self._templar, self._loader) as read:
-            for number, entry in enumerate(terms[0] if len(terms) == 1 else terms):
-                path = _path(entry, f"credentials[{number}]")
-                secret = read(path)
-                if phase and not rotation.is_at_phase(secret, phase, controller.name()):
-                    continue
-                user, own = str(entry.get("user") or split_path(path)[1]), to_bool(entry.get("own", False))
-                account = rotation.credential(user, secret, version, own=own)
-                if account:
-                    account_fields = {"user": account.user, "password": account.password}
-                    completed = {
-                        key: value for key, value in entry.items() if key not in ("own", "api_key")
-                    } | account_fields
-                    if version == "current" and entry.get("api_key") is not None:
-                        completed["api_key"] = api_key_declaration(self.variables["inventory_hostname"], entry, secret)
-                    credentials.append(completed if "login" in completed else self._with_login(completed, path))
+        for number, entry in enumerate(terms[0] if len(terms) == 1 else terms):
+            if not isinstance(entry, Mapping) or not entry.get("secret"):
+                raise SecretsError(f"credentials[{number}].secret: must name a secret as <owner>/<name>")
+            path = str(entry["secret"])
+            secret = self.read(path)
+            if phase and not rotation.is_at_phase(secret, phase, controller.name()):
+                continue
+            user = str(entry.get("user") or split_path(path)[1])
+            account = rotation.credential(user, secret, version, own=is_own(entry))
+            if account:
+                completed = {key: value for key, value in entry.items() if key not in ("own", "api_key")}
+                completed |= {"user": account.user, "password": account.password}
+                if version == "current" and entry.get("api_key") is not None:
+                    completed["api_key"] = api_key_declaration(self.variables["inventory_hostname"], entry, secret)
+                credentials.append(completed if "login" in completed else self._with_login(completed, path))
         return [credentials]
 
     def _with_login(self, entry: dict[str, Any], path: str) -> dict[str, Any]:
@@ -104,12 +102,6 @@ class LookupModule(SiteLookup):
             "database": entry.get("database", ""),
         }
         return {key: value for key, value in entry.items() if key != "database"} | {"login": login}
-
-
-def _path(entry: Any, where: str) -> str:
-    if not isinstance(entry, Mapping) or not entry.get("secret"):
-        raise SecretsError(f"{where}.secret: must name a secret as <owner>/<name>")
-    return str(entry["secret"])
 
 
 def api_key_declaration(host: str, entry: Mapping[str, Any], secret: Secret) -> dict[str, Any]:

@@ -6,10 +6,14 @@
 from __future__ import annotations
 
 from functools import cached_property
-from typing import ClassVar
+from typing import Any, ClassVar
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError, Store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, Store
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
+    open_store,
+    read_secret,
+    site_secrets,
+)
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
 
 
@@ -27,3 +31,11 @@ class SecretsLookup(SiteLookup):
     def check(self) -> bool:
         """Whether the run is in check mode, in which a missing secret has a placeholder."""
         return bool(self._templar.template(self.variables.get("ansible_check_mode", False)))
+
+    def read(self, path: str) -> Secret:
+        """Return a secret by path. Placeholders and errors also take `site_secrets` into account."""
+        return read_secret(self.store, path, self._site_secrets, check=self.check)
+
+    @cached_property
+    def _site_secrets(self) -> dict[str, dict[str, Any]]:
+        return site_secrets(self.variables, self._templar)
