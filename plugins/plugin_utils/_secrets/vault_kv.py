@@ -109,6 +109,10 @@ class VaultKV:
     environment: Mapping[str, str] = field(default_factory=lambda: os.environ, repr=False)
     _connection: Any = field(default=None, repr=False)
 
+    def __post_init__(self) -> None:
+        if HVAC_PROBLEM:
+            raise SecretsError(f"secrets_backend: kv needs the Python library hvac: {HVAC_PROBLEM}; pip install hvac")
+
     def describe(self, owner: str) -> str:
         """Return the location of an owner's secrets, for messages."""
         return f"{self._mount}/{self._path(owner)} at {self.settings.url}"
@@ -309,8 +313,6 @@ class VaultKV:
 
     def _client(self) -> Any:
         """Return this process's authenticated client."""
-        if HVAC_PROBLEM:
-            raise SecretsError(f"secrets_backend: kv needs the Python library hvac: {HVAC_PROBLEM}; pip install hvac")
         if self._connection is None:
             settings = self.settings
             credentials = self._credentials()

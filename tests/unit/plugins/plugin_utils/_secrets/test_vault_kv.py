@@ -145,5 +145,6 @@ def test_missing_credentials_error_names_the_settings_to_use(environment: dict[s
 
 def test_missing_hvac_library_error_suggests_pip_install(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(vault_kv, "HVAC_PROBLEM", "No module named 'hvac'")
+    monkeypatch.delattr(vault_kv, "hvac")
     with refused("secrets_backend: kv needs the Python library hvac: No module named 'hvac'; pip install hvac"):
         VaultKV(Settings.of({"url": URL}, "lab"), {"VAULT_TOKEN": "x"}).read("etcd")

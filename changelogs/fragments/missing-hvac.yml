@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - "With ``secrets_backend: kv``, a missing ``hvac`` library is reported with the command to install it, instead of as a ``NameError``."
