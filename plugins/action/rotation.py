@@ -30,9 +30,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     stamp,
     update,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    plain,
-)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import plain
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
 

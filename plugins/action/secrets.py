@@ -21,10 +21,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
     fill,
     update,
 )
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    declared_policies,
-    plain,
-)
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_policies, plain
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
