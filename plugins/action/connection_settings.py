@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
@@ -13,7 +14,12 @@ from ansible.errors import AnsibleActionFail
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_file
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store, reader
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
+    open_store,
+    read_secret,
+    site_secrets,
+)
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import connection, role_variables
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Connect, Service
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
@@ -82,8 +88,15 @@ class ActionModule(MembersAction):
             )
         result = {"users": sorted(users), "user": user or None, "secret": None, "password": None}
         if user and (path := users[user].get("secret")):
-            with reader(self.variables, self._templar, self._loader) as read:
-                account = rotation.credential(user, read(str(path)), own=to_bool(users[user].get("own", False)))
+            account = rotation.credential(user, self._secret(str(path)), own=to_bool(users[user].get("own", False)))
             if account:
                 result |= {"user": account.user, "secret": path, "password": account.password if show else None}
         return result
+
+    def _secret(self, path: str) -> Secret:
+        extra = partial(site_secrets, self.variables, self._templar)
+        try:
+            store = open_store(self.variables, self._templar, self._loader)
+            return read_secret(store, path, extra, check=bool(self._task.check_mode))
+        except SecretsError as error:
+            raise AnsibleActionFail(str(error)) from error

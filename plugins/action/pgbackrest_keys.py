@@ -7,13 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
-
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.passphrases import passphrases
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import open_store
 
 SERVICE = "postgresql"
 ARGUMENTS = {
@@ -23,16 +19,12 @@ ARGUMENTS = {
 }
 
 
-class ActionModule(ActionBase):
+class ActionModule(SecretsAction):
     """Action `holdfast.platform.pgbackrest_keys`."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    argument_spec = ARGUMENTS
+
+    def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Run the module on the host with the passphrases."""
-        result: dict[str, Any] = super().run(tmp, task_vars)
-        _, arguments = self.validate_argument_spec(ARGUMENTS)
-        try:
-            payload = passphrases(open_store(task_vars or {}, self._templar, self._loader), SERVICE)
-        except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
-        module_result = self._execute_module(module_args={**arguments, "payload": payload}, task_vars=task_vars)
-        return {**result, **module_result}
+        payload = passphrases(self.store, SERVICE)
+        return dict(self._execute_module(module_args={**arguments, "payload": payload}, task_vars=self.variables))

@@ -75,7 +75,6 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._redis import ac
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import Users
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, Problem
 
 #: The services whose accounts need more than their descriptor can express.
 FORMATS: dict[str, Callable[[Users], Any]] = {"postgresql": postgresql.accounts, "redis": redis.accounts}
@@ -91,9 +90,6 @@ class LookupModule(SecretsLookup):
             raise AnsibleError("expected a service and one mapping of users")
         service = self.catalogue.service(terms[0])
         users = Users(service, terms[1], self.read)
-        try:
-            if self.get_option("drained"):
-                return [users.drained(controller.name(), self.inventory.credential_holders)]
-            return [FORMATS[service.name](users) if service.name in FORMATS else users.accounts()]
-        except InvalidValueError as error:
-            raise AnsibleError(str(Problem("inventory", *error.args))) from None
+        if self.get_option("drained"):
+            return [users.drained(controller.name(), self.inventory.credential_holders)]
+        return [FORMATS[service.name](users) if service.name in FORMATS else users.accounts()]

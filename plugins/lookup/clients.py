@@ -41,7 +41,6 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret
 
 
 class LookupModule(SecretsLookup):
@@ -57,8 +56,6 @@ class LookupModule(SecretsLookup):
                 {"name": account.user, "prefixes": list(use.prefixes), "forget": list(use.forget)}
                 | ({"password": account.password} if account.login else {})
                 for use in uses
-                for account in rotation.accounts(
-                    use.service, read_secret(self.store, f"{use.service}/{use.secret}", check=self.check), own=True
-                )
+                for account in rotation.accounts(use.service, self.read(f"{use.service}/{use.secret}"), own=True)
             ]
         ]

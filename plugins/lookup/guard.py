@@ -62,11 +62,10 @@ from ansible.errors import AnsibleError
 from ansible_collections.holdfast.platform.plugins.filter.network import endpoints
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 
 
-class LookupModule(SiteLookup):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.guard', service)`."""
 
     def find(self, terms: list[str]) -> list[dict[str, Any]]:
@@ -95,8 +94,7 @@ class LookupModule(SiteLookup):
         }
         lock: dict[str, Any] = {}
         if locked and use:
-            with reader(self.variables, self._templar, self._loader) as read:
-                secret = read(f"{service.name}/{use.secret}")
+            secret = self.read(f"{service.name}/{use.secret}")
             account = rotation.credential(service.name, secret, own=True)
             lock = access | {
                 "endpoints": etcd,

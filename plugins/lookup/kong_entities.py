@@ -58,19 +58,17 @@ from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import deck, kong
 from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import reader
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 
 
-class LookupModule(SiteLookup):
+class LookupModule(SecretsLookup):
     """`lookup('holdfast.platform.kong_entities', {kong_services: ..., ...})`."""
 
     def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return a one-item list with the configuration."""
         declared = dict(terms[0])
         roots = str(declared.pop("roots"))
-        with reader(self.variables, self._templar, self._loader) as read_secret:
-            entities = kong.build_entities(declared, SiteContext.from_inventory(self.inventory), read_secret, roots)
+        entities = kong.build_entities(declared, SiteContext.from_inventory(self.inventory), self.read, roots)
         entities = deck.merge(entities, self.get_option("deck"), self.get_option("deck_env"))
         return [
             {

@@ -55,7 +55,6 @@ _raw:
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret, read_value
 
 
 class LookupModule(SecretsLookup):
@@ -64,7 +63,7 @@ class LookupModule(SecretsLookup):
     def find(self, terms: list[Any]) -> list[str]:
         """Return the values of the secrets that the terms name."""
         if self.get_option("version") == "accepted":
-            return [value for term in terms for value in read_secret(self.store, term, check=self.check).accepted()]
+            return [value for term in terms for value in self.read(term).accepted()]
         if self.get_option("version") == "others":
-            return [value for term in terms for value in read_secret(self.store, term, check=self.check).versions()[1:]]
-        return [read_value(self.store, term, version=self.get_option("version"), check=self.check) for term in terms]
+            return [value for term in terms for value in self.read(term).versions()[1:]]
+        return [self.value(term, self.get_option("version")) for term in terms]

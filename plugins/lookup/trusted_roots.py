@@ -41,7 +41,6 @@ from ansible.errors import AnsibleError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_value
 
 
 class LookupModule(SecretsLookup):
@@ -55,4 +54,4 @@ class LookupModule(SecretsLookup):
             raise AnsibleError("this lookup takes no terms: the roots apply to the whole site")
         authority = site_ca.authority_of(self.store.read(site_ca.OWNER))
         root_path = f"{site_ca.OWNER}/{site_ca.ROOT[0]}"
-        return [authority.bundle if authority else read_value(self.store, root_path, check=self.check)]
+        return [authority.bundle if authority else self.value(root_path)]

@@ -48,7 +48,6 @@ from ansible.errors import AnsibleError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import read_secret
 
 
 class LookupModule(SecretsLookup):
@@ -59,7 +58,7 @@ class LookupModule(SecretsLookup):
         if len(terms) != 2:
             raise AnsibleError("user: expected a secret and a user")
         path, user = map(str, terms)
-        secret = read_secret(self.store, path, check=self.check)
+        secret = self.read(path)
         if self.get_option("all"):
             return [[_describe_account(account, secret) for account in rotation.accounts(user, secret, own=True)]]
         account = rotation.credential(user, secret, own=True)

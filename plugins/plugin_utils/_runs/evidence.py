@@ -34,7 +34,6 @@ except ImportError:  # until core 2.21, modules redact their own secrets from th
 
 
 GENESIS_HASH = "0" * 64  # `previous` of the first record
-OUTCOMES = ("started", "succeeded", "failed")
 # Maximum lengths of a reason and of a metric, in characters.
 MAX_REASON_LENGTH, MAX_METRIC_LENGTH = 500, 200
 TABLE_REASON_LENGTH = 120  # maximum length of a reason in the table

@@ -12,6 +12,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model i
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
     open_store,
     read_secret,
+    read_value,
     site_secrets,
 )
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
@@ -33,9 +34,12 @@ class SecretsLookup(SiteLookup):
         return bool(self._templar.template(self.variables.get("ansible_check_mode", False)))
 
     def read(self, path: str) -> Secret:
-        """Return a secret by path. Placeholders and errors also take `site_secrets` into account."""
+        """Return a secret by path."""
         return read_secret(self.store, path, self._site_secrets, check=self.check)
 
-    @cached_property
+    def value(self, path: str, version: str = "current") -> str:
+        """Return one version of a secret."""
+        return read_value(self.store, path, self._site_secrets, version=version, check=self.check)
+
     def _site_secrets(self) -> dict[str, dict[str, Any]]:
         return site_secrets(self.variables, self._templar)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -30,13 +30,11 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_f
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import SecretPolicy, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import format_duration
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    Problem,
-)
 
 #: The backends, by the value of the variable `secrets_backend`.
+#: Returns the site's own declarations. Only a missing secret needs them, for its placeholder or its error.
+Declarations = Callable[[], Mapping[str, Mapping[str, Any]]]
+
 BACKENDS = ("files", "kv")
 
 
@@ -116,46 +114,30 @@ def preload(directory: Path, variables: Mapping[str, Any], loader: Any) -> None:
                 store.read(owner)
 
 
-@contextlib.contextmanager
-def reader(variables: Mapping[str, Any], templar: Any, loader: Any) -> Iterator[Callable[[str], Secret]]:
-    """Open the backend for a lookup, and yield a function that reads a secret by path, including `site_secrets`.
-
-    Raises AnsibleError for any problem with the backend, a secret, or an entry that references it.
-    """
-    check = bool(templar.template(variables.get("ansible_check_mode", False)))
-    try:
-        store, extra = open_store(variables, templar, loader), site_secrets(variables, templar)
-        yield lambda path: read_secret(store, path, extra, check=check)
-    except (SecretsError, InvalidError) as error:
-        raise AnsibleError(str(error)) from error
-    except InvalidValueError as error:
-        raise AnsibleError(str(Problem("inventory", *error.args))) from None
-
-
-def read_value(store: Store, path: str, *, version: str = "current", check: bool = False) -> str:
+def read_value(
+    store: Store, path: str, extra: Declarations = dict, *, version: str = "current", check: bool = False
+) -> str:
     """Return one version of a secret. In check mode, a missing current value is a placeholder in the declared format.
 
     Raises SecretsError that names the task or descriptor key that would create the secret.
     """
-    secret = read_secret(store, path, check=check and version == "current")
+    secret = read_secret(store, path, extra, check=check and version == "current")
     value = getattr(secret, version)
     if not isinstance(value, str):
         raise SecretsError(f"{path}: has no {version} value in {store.describe(split_path(path)[0])}")
     return value
 
 
-def read_secret(
-    store: Store, path: str, extra: Mapping[str, Mapping[str, Any]] | None = None, *, check: bool = False
-) -> Secret:
+def read_secret(store: Store, path: str, extra: Declarations = dict, *, check: bool = False) -> Secret:
     """Return a secret with its versions. In check mode, a missing secret has a placeholder in the declared format.
 
-    extra: the site's own declarations, for the placeholder's policy. Raises SecretsError like `read_value`.
+    Raises SecretsError like `read_value`.
     """
     owner, name = split_path(path)
     secret = store.read(owner).get(name)
     if secret is not None:
         return secret
-    policy = declared_policy(owner, name, extra)
+    policy = declared_policy(owner, name, extra())
     if check:
         return Secret(placeholder(f"{owner}/{name}", policy or Policy()), "", policy=policy)
     raise SecretsError(f"{path}: is not in {store.describe(owner)}; {_creation_hint(owner, name, policy)}")

@@ -14,7 +14,11 @@ from ansible.plugins.lookup import LookupBase
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
+    InvalidError,
+    InvalidValueError,
+    Problem,
+)
 
 
 class SiteLookup(LookupBase):  # type: ignore[misc]
@@ -35,6 +39,8 @@ class SiteLookup(LookupBase):  # type: ignore[misc]
             return self.find(terms)
         except self.errors as error:
             raise AnsibleError(str(error)) from error
+        except InvalidValueError as error:
+            raise AnsibleError(str(Problem("inventory", *error.args))) from None
 
     @property
     def catalogue(self) -> Catalogue:

@@ -99,6 +99,13 @@ def test_reading_a_missing_secret_fails_with_an_explanation(path: str, options: 
     assert message in str(error.value)
 
 
+def test_missing_secret_of_the_site_follows_its_declaration() -> None:
+    declared = {"shop": {"key": {"length": 12}}}
+    assert len(read_value(InMemoryStore(), "shop/key", lambda: declared, check=True)) == 12
+    with pytest.raises(SecretsError, match=r"shop/key: is not in memory of shop; the task holdfast\.platform\.secrets"):
+        read_value(InMemoryStore(), "shop/key", lambda: declared)
+
+
 def test_missing_version_fails_even_in_check_mode() -> None:
     with pytest.raises(SecretsError, match="etcd/root: has no next value in memory of etcd"):
         read_value(STORE, "etcd/root", version="next", check=True)
