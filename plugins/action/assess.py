@@ -16,13 +16,13 @@ from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleE
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss, unconfirmed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess import binaries, desired_state, findings, table
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ..module_utils._cluster.data_loss import Loss, unconfirmed
+from ..plugin_utils._artifacts import lock, site_versions
+from ..plugin_utils._assess import binaries, desired_state, findings, table
+from ..plugin_utils._runs import result_cache
+from ..plugin_utils._services import catalogue, plays
+from ..plugin_utils._site.inventory import Inventory
+from ..plugin_utils._site.problems import InvalidError
 
 ARGUMENTS = {
     "state": {"type": "str", "choices": ["inspected", "reported", "managed"], "default": "inspected"},

@@ -11,10 +11,10 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import contact, result_file
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup_list, hooks, plays
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
+from ..module_utils._backup.repository import Repository
+from ..plugin_utils._runs import contact, result_file
+from ..plugin_utils._services import backup_list, hooks, plays
+from ..plugin_utils._status.action import MembersAction
 
 #: Timeouts in seconds: for reaching a host, and for reading its repositories.
 CONNECT_TIMEOUT, READ_TIMEOUT = 10, 300

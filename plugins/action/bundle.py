@@ -21,10 +21,10 @@ from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleE
 from ansible.plugins.action import ActionBase
 from ansible.template import trust_as_template
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import wire
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import bundle_request
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
+from ..module_utils._bundle import wire
+from ..plugin_utils._runs import result_cache
+from ..plugin_utils._services import bundle_request
+from ..plugin_utils._site.facts import reject_overriding_facts
 
 # Maximum payload of a single call, in base64 characters. Above it, the host requests the missing contents by hash.
 INLINE_LIMIT = 700_000

@@ -14,12 +14,12 @@ from typing import Any
 from ansible import constants as C
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.certificate_plan import Plan, read_plan
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_certificates
+from ..plugin_utils._pki import authority as pki
+from ..plugin_utils._pki import site_ca
+from ..plugin_utils._pki.certificate_plan import Plan, read_plan
+from ..plugin_utils._runs import result_cache
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.store import declared_certificates
 
 ARGUMENTS = {
     "service": {"type": "str", "required": True},

@@ -11,20 +11,16 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_file
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    open_store,
-    read_secret,
-    site_secrets,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import connection, role_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Connect, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import nearest
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
+from ..plugin_utils._pki import site_ca
+from ..plugin_utils._runs import result_file
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.model import Secret, SecretsError
+from ..plugin_utils._secrets.store import open_store, read_secret, site_secrets
+from ..plugin_utils._services import connection, role_variables
+from ..plugin_utils._services.catalogue import Connect, Service
+from ..plugin_utils._site.inputs import to_bool
+from ..plugin_utils._site.problems import nearest
+from ..plugin_utils._status.action import MembersAction
 
 CA = "/etc/holdfast/ca.crt"  # role base
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
+from ..plugin_utils._services import hooks
 
 
 class ActionModule(hooks.HookedAction):

@@ -15,12 +15,8 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh.deploy_key import (
-    DeployKeyError,
-    was_key_accepted,
-    write,
-)
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._ssh.deploy_key import DeployKeyError, was_key_accepted, write
 
 OWNER, NAME = "base", "deploy_key"
 ARGUMENTS = {

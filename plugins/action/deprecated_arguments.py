@@ -10,13 +10,9 @@ from typing import Any
 from ansible.module_utils.common.validation import check_type_list
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import (
-    DATA_LOSS_VARIABLE,
-    DRAIN_MODULES,
-    RESULTS,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import module_arguments
+from ..module_utils._cluster import data_loss
+from ..plugin_utils._compat.deprecated_names import DATA_LOSS_VARIABLE, DRAIN_MODULES, RESULTS
+from ..plugin_utils._compat.keys import module_arguments
 
 
 class ActionModule(ActionBase):

@@ -18,10 +18,10 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.modules.evidence import ARGUMENTS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import plain
+from ..modules.evidence import ARGUMENTS
+from ..plugin_utils._runs import evidence, evidence_file
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.store import plain
 
 COLLECTION = Path(__file__).resolve().parents[2]
 

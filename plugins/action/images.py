@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, ClassVar
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import upload
+from ..plugin_utils._artifacts import lock as artifact_lock
+from ..plugin_utils._artifacts import mirror as artifacts_mirror
+from ..plugin_utils._artifacts import upload
 
 
 class ActionModule(upload.MirrorAction):

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.hooks import HookedAction
+from ..plugin_utils._services.hooks import HookedAction
 
 
 class ActionModule(HookedAction):

@@ -12,13 +12,13 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ..module_utils._artifact import elf
+from ..module_utils._host.run import Failed
+from ..plugin_utils._artifacts import lock as artifact_lock
+from ..plugin_utils._artifacts import mirror as artifacts_mirror
+from ..plugin_utils._artifacts import site_versions
+from ..plugin_utils._runs.columns import aligned
+from ..plugin_utils._site.problems import InvalidError
 
 COLUMNS = ("artifact", "version", "url", "sum")
 ARGUMENTS = {

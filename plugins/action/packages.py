@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
+from ..plugin_utils._runs import result_cache
 
 
 class ActionModule(ActionBase):

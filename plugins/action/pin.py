@@ -12,9 +12,9 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, pin_file, pins, site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ..plugin_utils._artifacts import lock, pin_file, pins, site_versions
+from ..plugin_utils._runs import ansible_internals
+from ..plugin_utils._site.problems import InvalidError
 
 ARGUMENTS = {
     "names": {"type": "list", "elements": "str", "default": []},

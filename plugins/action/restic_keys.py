@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.passphrases import passphrases
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.passphrases import passphrases
 
 ARGUMENTS = {
     "service": {"type": "str", "required": True},

@@ -12,11 +12,11 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._rollout import plan
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import contact, deadline
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary import member_state
+from ..plugin_utils._rollout import plan
+from ..plugin_utils._runs import contact, deadline
+from ..plugin_utils._services import hooks
+from ..plugin_utils._status.action import MembersAction
+from ..plugin_utils._status.summary import member_state
 
 #: Seconds for one attempt to reach a host that is booting.
 CONNECT_TIMEOUT = 15

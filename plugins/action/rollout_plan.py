@@ -11,10 +11,10 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._rollout import plan, switchover
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_file
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import role_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
+from ..plugin_utils._rollout import plan, switchover
+from ..plugin_utils._runs import result_file
+from ..plugin_utils._services import role_variables
+from ..plugin_utils._status.action import MembersAction
 
 
 class ActionModule(MembersAction):

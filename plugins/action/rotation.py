@@ -13,26 +13,18 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.modules.rotation import ARGUMENTS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation as secrets_rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.affected import affected_services
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.exposed_secrets import exposed_paths
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    generate,
-    split_path,
-    stamp,
-    update,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import plain
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ..modules.rotation import ARGUMENTS
+from ..plugin_utils._pki import site_ca
+from ..plugin_utils._runs import controller
+from ..plugin_utils._runs.columns import aligned
+from ..plugin_utils._secrets import rotation as secrets_rotation
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.affected import affected_services
+from ..plugin_utils._secrets.exposed_secrets import exposed_paths
+from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, generate, split_path, stamp, update
+from ..plugin_utils._secrets.store import plain
+from ..plugin_utils._services import catalogue
+from ..plugin_utils._site.inventory import Inventory
 
 #: Lease duration on hosts after the last phase.
 _FINAL_LEASE = timedelta(seconds=30)

@@ -9,22 +9,16 @@ from collections.abc import Collection, Mapping, MutableMapping
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority as pki
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import lost_secrets
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    fill,
-    update,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_policies, plain
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ..module_utils._cluster.data_loss import unconfirmed
+from ..plugin_utils._pki import authority as pki
+from ..plugin_utils._pki import site_ca
+from ..plugin_utils._secrets import lost_secrets
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, fill, update
+from ..plugin_utils._secrets.store import declared_policies, plain
+from ..plugin_utils._services.catalogue import load
+from ..plugin_utils._site import inputs
+from ..plugin_utils._site.inventory import Inventory
 
 ARGUMENTS = {
     "extra": {"type": "dict", "default": {}},

@@ -14,22 +14,12 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import is_encrypted
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import importing
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    split_path,
-    update,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    declared_policies,
-    passwords,
-    plain,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits, problems
+from ..plugin_utils._pki import site_ca
+from ..plugin_utils._secrets import importing
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, split_path, update
+from ..plugin_utils._secrets.store import declared_policies, passwords, plain
+from ..plugin_utils._site import limits, problems
 
 ARGUMENTS = {
     "file": {"type": "path", "required": True},

@@ -8,10 +8,10 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import moving
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import BACKENDS, open_backend
+from ..plugin_utils._runs import controller
+from ..plugin_utils._secrets import moving
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.store import BACKENDS, open_backend
 
 ARGUMENTS = {
     "to": {"type": "str", "choices": list(BACKENDS), "required": True},

@@ -13,9 +13,9 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import jumps, known_hosts
+from ..plugin_utils._runs import result_cache
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._ssh import jumps, known_hosts
 
 OWNER, NAME = "base", "ssh_host_keys"
 ARGUMENTS = {

@@ -12,16 +12,10 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import (
-    contact,
-    evidence,
-    evidence_file,
-    human,
-    result_file,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status import screen, summary
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.action import MembersAction
+from ..plugin_utils._runs import contact, evidence, evidence_file, human, result_file
+from ..plugin_utils._services import hooks
+from ..plugin_utils._status import screen, summary
+from ..plugin_utils._status.action import MembersAction
 
 
 class ActionModule(MembersAction):

@@ -10,11 +10,11 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority, site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.action import SecretsAction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from ..plugin_utils._pki import authority, site_ca
+from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._services import catalogue as services_catalogue
+from ..plugin_utils._site import flows
+from ..plugin_utils._site.inventory import Inventory
 
 #: The CA version that each state tests.
 VERSIONS = {"accepted": "next", "served": "current", "refused": "retired"}

@@ -52,7 +52,7 @@ from ansible import constants as C
 from ansible.playbook.task_include import TaskInclude
 from ansible.plugins.callback import CallbackBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals, progress
+from ..plugin_utils._runs import ansible_internals, progress
 
 FULL_NAME = "holdfast.platform.progress"
 

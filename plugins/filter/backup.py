@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
+from ..module_utils._backup import restic
 
 SCRIPT = Path(restic.__file__)
 REQUIRED_KEYS = frozenset({"service", "after", "produce", "repositories", "passphrase", "ssh_key"})

@@ -11,12 +11,12 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.limits import size
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import parse_networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._postgresql.pg_hba import lines as pg_hba_lines
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.filter_errors import filter_errors
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ..module_utils._rabbitmq.limits import size
+from ..plugin_utils._edge.backends import parse_networks
+from ..plugin_utils._postgresql.pg_hba import lines as pg_hba_lines
+from ..plugin_utils._site.filter_errors import filter_errors
+from ..plugin_utils._site.inputs import listed
+from ..plugin_utils._site.problems import InvalidError
 
 
 def kong_conf(settings: Mapping[Any, Any]) -> str:

@@ -11,10 +11,10 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import model
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.filter_errors import filter_errors
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import lines
+from ..plugin_utils._pki import authority
+from ..plugin_utils._secrets import model
+from ..plugin_utils._site.filter_errors import filter_errors
+from ..plugin_utils._site.inputs import lines
 
 # `[options] type base64 [comment]`, as sshd(8) reads AUTHORIZED_KEYS.
 KEY = re.compile(

@@ -10,12 +10,12 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._kubernetes.content import content
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import kubeconfig as rules
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.filter_errors import filter_errors
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ..plugin_utils._kubernetes.content import content
+from ..plugin_utils._pki import authority
+from ..plugin_utils._pki import kubeconfig as rules
+from ..plugin_utils._site.duration import parse_duration
+from ..plugin_utils._site.filter_errors import filter_errors
+from ..plugin_utils._site.problems import InvalidError
 
 
 def bootstrap_host(states: Mapping[str, str]) -> str:

@@ -11,15 +11,15 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat import alerts
-from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards import exports
-from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards.grafana import dashboard
-from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards.page import page
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring import alertmanager, rules
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.grafana_ini import render
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.names import target
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.filter_errors import filter_errors
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, abridged
+from ..plugin_utils._compat import alerts
+from ..plugin_utils._dashboards import exports
+from ..plugin_utils._dashboards.grafana import dashboard
+from ..plugin_utils._dashboards.page import page
+from ..plugin_utils._monitoring import alertmanager, rules
+from ..plugin_utils._monitoring.grafana_ini import render
+from ..plugin_utils._monitoring.names import target
+from ..plugin_utils._site.filter_errors import filter_errors
+from ..plugin_utils._site.problems import InvalidError, abridged
 
 
 def alertmanager_problems(

@@ -12,8 +12,8 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
+from ..plugin_utils._site import networks
+from ..plugin_utils._site.problems import InvalidValueError
 
 
 def by_family(sources: Iterable[str]) -> dict[str, list[str]]:

@@ -10,11 +10,11 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import PurePath
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import LOGIN_KEYS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.filter_errors import filter_errors
+from ..module_utils._elasticsearch import plan
+from ..module_utils._host.run import Failed
+from ..module_utils._rabbitmq import export, model
+from ..plugin_utils._secrets.users import LOGIN_KEYS
+from ..plugin_utils._site.filter_errors import filter_errors
 
 #: By kind, the key that every request body has, and its type.
 _REQUIRED: Mapping[str, tuple[str, type | tuple[type, ...]]] = {

@@ -10,9 +10,9 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guc import same
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, quantities
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, Problem
+from ..module_utils._postgresql.guc import same
+from ..plugin_utils._site import inputs, quantities
+from ..plugin_utils._site.problems import InvalidValueError, Problem
 
 
 def typed(value: Any, variable: str) -> Any:

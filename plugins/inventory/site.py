@@ -113,18 +113,14 @@ from ansible.plugins.vars.host_group_vars import VarsModule
 from ansible.template import Templar
 
 try:
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import SITE_LOCK
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import store
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs, model, variable_files
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._site import lab as site_lab
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import (
-        PLAN,
-        POD_NETWORK,
-        SERVICE_NETWORK,
-    )
-    from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read
+    from ..plugin_utils._artifacts.lock import SITE_LOCK
+    from ..plugin_utils._runs import ansible_internals
+    from ..plugin_utils._secrets import store
+    from ..plugin_utils._services import catalogue as services_catalogue
+    from ..plugin_utils._site import inputs, model, variable_files
+    from ..plugin_utils._site import lab as site_lab
+    from ..plugin_utils._site.inventory import PLAN, POD_NETWORK, SERVICE_NETWORK
+    from ..plugin_utils._site.problems import InvalidError, read
 
     IMPORT_ERROR = None
 except ImportError as problem:  # Ansible skips a plugin that fails to load

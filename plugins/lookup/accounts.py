@@ -69,12 +69,12 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import ACCOUNT_LOOKUPS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._postgresql import accounts as postgresql
-from ansible_collections.holdfast.platform.plugins.plugin_utils._redis import accounts as redis
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import Users
+from ..plugin_utils._compat.deprecated_names import ACCOUNT_LOOKUPS
+from ..plugin_utils._postgresql import accounts as postgresql
+from ..plugin_utils._redis import accounts as redis
+from ..plugin_utils._runs import controller
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._secrets.users import Users
 
 #: The services whose accounts need more than their descriptor can express.
 FORMATS: dict[str, Callable[[Users], Any]] = {"postgresql": postgresql.accounts, "redis": redis.accounts}

@@ -42,8 +42,8 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._services import backup
 
 
 class LookupModule(SecretsLookup):

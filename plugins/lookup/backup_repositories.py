@@ -46,8 +46,8 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup as services_backup
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._services import backup as services_backup
 
 
 class LookupModule(SecretsLookup):

@@ -43,10 +43,10 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup
+from ..plugin_utils._runs import controller
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._services import backup
 
 
 class LookupModule(SecretsLookup):

@@ -94,11 +94,11 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import CATALOG_LOOKUPS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._dashboards import panels
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import vrrp
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics, probes
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._compat.deprecated_names import CATALOG_LOOKUPS
+from ..plugin_utils._dashboards import panels
+from ..plugin_utils._edge import vrrp
+from ..plugin_utils._services import metrics, probes
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 def _names(site: SiteLookup) -> list[dict[str, str]]:

@@ -55,8 +55,8 @@ from pathlib import Path
 from ansible import constants
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror, site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._artifacts import lock, mirror, site_versions
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 class LookupModule(SiteLookup):

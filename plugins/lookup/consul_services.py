@@ -56,8 +56,8 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._services import catalogue as services_catalogue
+from ..plugin_utils._services.lookup import SiteLookup
 
 #: Consul's servers register themselves under this name.
 SERVER_SERVICE = "consul"

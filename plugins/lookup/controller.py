@@ -38,7 +38,7 @@ from typing import Any
 
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
+from ..plugin_utils._runs import controller
 
 
 class LookupModule(LookupBase):

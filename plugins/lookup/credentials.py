@@ -53,11 +53,11 @@ _raw:
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, split_path
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import is_own
+from ..plugin_utils._runs import controller
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._secrets.model import Secret, SecretsError, split_path
+from ..plugin_utils._secrets.users import is_own
 
 CA = "/etc/holdfast/ca.crt"  # role base
 

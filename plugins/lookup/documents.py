@@ -47,10 +47,10 @@ _raw:
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import text_of
+from ..plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._site import documents
+from ..plugin_utils._site.inputs import listed
+from ..plugin_utils._site.problems import text_of
 
 
 class LookupModule(SiteLookup):

@@ -63,10 +63,10 @@ _raw:
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.sites import resolve_sites
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._edge.backends import SiteContext
+from ..plugin_utils._edge.resolver import Resolver
+from ..plugin_utils._edge.sites import resolve_sites
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 class LookupModule(SiteLookup):

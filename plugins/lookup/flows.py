@@ -47,8 +47,8 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
+from ..plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._site import flows
 
 
 class LookupModule(SiteLookup):

@@ -59,10 +59,10 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.filter.network import endpoints
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ..filter.network import endpoints
+from ..plugin_utils._runs import controller
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
 class LookupModule(SecretsLookup):

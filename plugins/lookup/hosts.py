@@ -38,7 +38,7 @@ _raw:
   sample: [[{name: db1, address: 172.22.0.11, zone: a, fqdn: db1.north.example.org}]]
 """
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 class LookupModule(SiteLookup):

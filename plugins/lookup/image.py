@@ -51,9 +51,9 @@ _raw:
 """
 
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror, site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._artifacts import lock as artifact_lock
+from ..plugin_utils._artifacts import mirror, site_versions
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 class LookupModule(SiteLookup):

@@ -48,8 +48,8 @@ from ansible import constants as C
 from ansible.errors import AnsibleError
 from ansible.plugins.loader import connection_loader
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._ssh import jumps
+from ..plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._ssh import jumps
 
 ARGUMENTS = ("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
 ADDRESS = "ansible_host"

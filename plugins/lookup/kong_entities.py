@@ -56,9 +56,9 @@ _raw:
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import deck, kong
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._edge import deck, kong
+from ..plugin_utils._edge.backends import SiteContext
+from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
 class LookupModule(SecretsLookup):

@@ -41,7 +41,7 @@ _raw:
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 class LookupModule(SiteLookup):

@@ -43,10 +43,10 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals, change_watcher, warm
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue, plays
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import PLAN
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from ..plugin_utils._runs import ansible_internals, change_watcher, warm
+from ..plugin_utils._services import catalogue, plays
+from ..plugin_utils._site.inventory import PLAN
+from ..plugin_utils._site.problems import InvalidError
 
 
 class LookupModule(LookupBase):

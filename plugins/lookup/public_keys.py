@@ -43,9 +43,9 @@ _raw:
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import split_path, ssh_public_key
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.backup import public_keys
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._secrets.model import split_path, ssh_public_key
+from ..plugin_utils._services.backup import public_keys
 
 
 class LookupModule(SecretsLookup):

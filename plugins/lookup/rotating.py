@@ -40,9 +40,9 @@ _raw:
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import controller
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._runs import controller
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
 class LookupModule(SecretsLookup):

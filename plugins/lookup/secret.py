@@ -54,7 +54,7 @@ _raw:
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
 class LookupModule(SecretsLookup):

@@ -46,10 +46,10 @@ from typing import Any
 
 from ansible.utils.display import Display
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import metrics
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, nearest
+from ..plugin_utils._services import metrics
+from ..plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._site.inputs import listed
+from ..plugin_utils._site.problems import InvalidError, Problem, nearest
 
 CUSTOM_VARIABLES = (
     "prometheus_jobs",

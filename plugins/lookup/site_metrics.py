@@ -38,8 +38,8 @@ _raw:
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import evidence, evidence_file, site_metrics
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._runs import evidence, evidence_file, site_metrics
+from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
 class LookupModule(SecretsLookup):

@@ -37,8 +37,8 @@ _raw:
   sample: [[10.77.1.11, 10.77.2.11, 10.77.3.11]]
 """
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import flows
+from ..plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._site import flows
 
 
 class LookupModule(SiteLookup):

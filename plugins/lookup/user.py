@@ -45,9 +45,9 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.lookup import SecretsLookup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
+from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets.lookup import SecretsLookup
+from ..plugin_utils._secrets.model import Secret
 
 
 class LookupModule(SecretsLookup):

@@ -42,8 +42,8 @@ _raw:
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import vrrp
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._edge import vrrp
+from ..plugin_utils._services.lookup import SiteLookup
 
 
 class LookupModule(SiteLookup):

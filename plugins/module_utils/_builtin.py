@@ -12,40 +12,40 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks, Options, Services
+from ._cluster.hooks import Hooks, Options, Services
 
 if TYPE_CHECKING:
-    from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
+    from ._cluster.lock import Lock
 
 
 def _find(name: str) -> Hooks:
     """Return the hooks for a kind, a package or a service. Its first word is the service, as in `redis_shards`."""
     service = name.replace("-", "_").partition("_")[0]
     if service == "consul":
-        from ansible_collections.holdfast.platform.plugins.module_utils._consul.hooks import HOOKS
+        from ._consul.hooks import HOOKS
     elif service == "elasticsearch":
-        from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.hooks import HOOKS
+        from ._elasticsearch.hooks import HOOKS
     elif service == "etcd":
-        from ansible_collections.holdfast.platform.plugins.module_utils._etcd.hooks import HOOKS
+        from ._etcd.hooks import HOOKS
     elif service == "kubernetes":
-        from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.hooks import HOOKS
+        from ._kubernetes.hooks import HOOKS
     elif service in ("postgresql", "patroni"):
-        from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.hooks import HOOKS
+        from ._postgresql.hooks import HOOKS
     elif service == "prometheus":
-        from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.hooks import HOOKS
+        from ._prometheus.hooks import HOOKS
     elif service == "rabbitmq":
-        from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.hooks import HOOKS
+        from ._rabbitmq.hooks import HOOKS
     elif service == "redis":
-        from ansible_collections.holdfast.platform.plugins.module_utils._redis.hooks import HOOKS
+        from ._redis.hooks import HOOKS
     elif service == "replicas":
-        from ansible_collections.holdfast.platform.plugins.module_utils._cluster.replicas import HOOKS
+        from ._cluster.replicas import HOOKS
     else:
         return Hooks()
     return HOOKS
 
 
 def _lock(options: Options) -> Lock:
-    from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
+    from ._etcd.lock import create_lock
 
     return create_lock(options)
 

@@ -11,29 +11,18 @@ from __future__ import annotations
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Backup, Repository
-from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Adapter, State, TransientReason
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks, Options, Services
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._operations import (
-    backup_list,
-    credentials,
-    member,
-    rollout,
-    status,
-    upgrade,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.objects import reconcile
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Claim
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.run import Kind
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+from ._backup.repository import Backup, Repository
+from ._builtin import SERVICES
+from ._cluster.guard import Adapter, State, TransientReason
+from ._cluster.hooks import Hooks, Options, Services
+from ._cluster.rest import Client, FailedError, UnreachableError
+from ._host.login import Login, Refused
+from ._host.run import Failed
+from ._operations import backup_list, credentials, member, rollout, status, upgrade
+from ._reconcile.objects import reconcile
+from ._reconcile.plan import Change, Claim
+from ._reconcile.run import Kind
+from ._status.report import Report
 
 __all__ = [
     "Adapter",

@@ -122,9 +122,9 @@ import platform
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import images as artifact_images
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import versions
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._artifact import images as artifact_images
+from ..module_utils._artifact import versions
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

@@ -123,8 +123,8 @@ seen:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._assess import collect
-from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
+from ..module_utils._assess import collect
+from ..module_utils._host import result_cache
 
 
 def main() -> None:

@@ -70,8 +70,8 @@ lines:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
-from ansible_collections.holdfast.platform.plugins.module_utils._operations import backup_list
+from ..module_utils._builtin import SERVICES
+from ..module_utils._operations import backup_list
 
 
 def main() -> None:

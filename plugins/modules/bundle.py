@@ -190,9 +190,9 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine, wire
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.store import Store
-from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
+from ..module_utils._bundle import engine, wire
+from ..module_utils._bundle.store import Store
+from ..module_utils._host import result_cache
 
 # A result is not cached if any of these keys is set, because work was done or is still pending.
 UNCACHEABLE_KEYS = ("changed", "missing", "drift", "effects", "recovered", "confirm", "warnings")

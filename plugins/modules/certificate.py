@@ -129,10 +129,10 @@ round_trips:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate.requests import Task, converge
-from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._bundle.plan import Refused
+from ..module_utils._certificate.requests import Task, converge
+from ..module_utils._host import result_cache
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

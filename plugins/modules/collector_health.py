@@ -61,8 +61,8 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._logs import sandbox
+from ..module_utils._host.run import Failed, run
+from ..module_utils._logs import sandbox
 
 
 def main() -> None:

@@ -60,11 +60,11 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS, Client
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ..module_utils._consul import cluster
+from ..module_utils._consul import health as rules
+from ..module_utils._consul.client import ACCESS, Client
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
 
 #: Seconds that a problem must persist to be reported, because a server that has just started lags behind the leader.
 GRACE_PERIOD = 15

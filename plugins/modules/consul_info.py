@@ -78,8 +78,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import installation, releases
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._consul import installation, releases
+from ..module_utils._host.run import Failed
 
 
 def inspect(params: dict[str, Any]) -> dict[str, Any]:

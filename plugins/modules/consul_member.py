@@ -78,10 +78,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, cluster, removal
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ..module_utils._consul import bootstrap, cluster, removal
+from ..module_utils._consul.client import ACCESS
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
 
 
 def bootstrap_server(params: dict[str, Any], access: cluster.Access, *, check: bool) -> dict[str, Any]:

@@ -54,8 +54,8 @@ import socket
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import resolver
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
+from ..module_utils._consul import resolver
+from ..module_utils._host.run import run
 
 NAME = "consul.service.consul"
 UNIT = "holdfast-consul-names.service"

@@ -96,15 +96,15 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, credentials, lineage
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import restore as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.snapshot import ACCESS as LOGIN
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.snapshot import SNAPSHOT
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ..module_utils._backup import restic
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._consul import bootstrap, credentials, lineage
+from ..module_utils._consul import restore as rules
+from ..module_utils._consul.client import ACCESS
+from ..module_utils._consul.cluster import Access
+from ..module_utils._consul.snapshot import ACCESS as LOGIN
+from ..module_utils._consul.snapshot import SNAPSHOT
+from ..module_utils._host.run import Failed, run
 
 COUNTS = ("keys", "services", "tokens_kept", "tokens_returned")
 

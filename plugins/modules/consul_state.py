@@ -163,19 +163,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import check_mode
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import bootstrap, keyring, model, state
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import (
-    Access,
-    pending_voters,
-    read,
-    select_token,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import plan, render_diff
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Plan
+from ..module_utils._cluster import check_mode
+from ..module_utils._consul import bootstrap, keyring, model, state
+from ..module_utils._consul.client import ACCESS
+from ..module_utils._consul.cluster import Access, pending_voters, read, select_token
+from ..module_utils._consul.plan import plan, render_diff
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._reconcile.plan import Plan
 
 NAMES = {"type": "list", "elements": "str", "default": []}
 

@@ -172,8 +172,8 @@ paths:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
-from ansible_collections.holdfast.platform.plugins.module_utils._operations import credentials
+from ..module_utils._builtin import SERVICES
+from ..module_utils._operations import credentials
 
 
 def main() -> None:

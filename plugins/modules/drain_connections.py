@@ -119,11 +119,11 @@ seconds:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import drain
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.clients import DRAIN as ELASTICSEARCH
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sessions import DRAIN as POSTGRESQL
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.clients import DRAIN as RABBITMQ
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.clients import DRAIN as REDIS
+from ..module_utils._cluster import drain
+from ..module_utils._elasticsearch.clients import DRAIN as ELASTICSEARCH
+from ..module_utils._postgresql.sessions import DRAIN as POSTGRESQL
+from ..module_utils._rabbitmq.clients import DRAIN as RABBITMQ
+from ..module_utils._redis.clients import DRAIN as REDIS
 
 SERVICES = {"elasticsearch": ELASTICSEARCH, "postgresql": POSTGRESQL, "rabbitmq": RABBITMQ, "redis": REDIS}
 

@@ -57,10 +57,10 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import capacity, health
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ..module_utils._elasticsearch import capacity, health
+from ..module_utils._elasticsearch import client as elasticsearch
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
 
 
 def find_problems(client: elasticsearch.Client, becomes: str, *, check: bool) -> list[str]:

@@ -76,9 +76,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import bootstrap, removal
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._elasticsearch import bootstrap, removal
+from ..module_utils._elasticsearch import client as elasticsearch
+from ..module_utils._host.run import Failed
 
 
 def apply_state(client: elasticsearch.Client, params: dict[str, Any], *, check: bool) -> dict[str, Any]:

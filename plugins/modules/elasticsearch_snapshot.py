@@ -165,19 +165,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import (
-    bootstrap,
-    catalog,
-    health,
-    restore,
-    snapshots,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from ..module_utils._backup import restic
+from ..module_utils._cluster.data_loss import unconfirmed
+from ..module_utils._cluster.members import path
+from ..module_utils._elasticsearch import bootstrap, catalog, health, restore, snapshots
+from ..module_utils._elasticsearch import client as elasticsearch
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
 
 #: Seconds to wait for the write probe to succeed.
 PROBE_TIMEOUT = 60

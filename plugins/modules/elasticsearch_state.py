@@ -142,10 +142,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import check_mode
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import bootstrap, plan, state
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._cluster import check_mode
+from ..module_utils._elasticsearch import bootstrap, plan, state
+from ..module_utils._elasticsearch import client as elasticsearch
+from ..module_utils._host.run import Failed
 
 #: The system user that runs the server.
 OWNER = "elasticsearch"

@@ -98,9 +98,9 @@ steps:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import auth as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Unreachable, create_client
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._etcd import auth as rules
+from ..module_utils._etcd.client import ACCESS, Unreachable, create_client
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

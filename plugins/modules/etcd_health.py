@@ -61,8 +61,8 @@ version:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Status, create_client
+from ..module_utils._etcd import health as rules
+from ..module_utils._etcd.client import ACCESS, Status, create_client
 
 
 def main() -> None:

@@ -110,14 +110,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import member as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
-    ACCESS,
-    Client,
-    Member,
-    create_client,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._etcd import member as rules
+from ..module_utils._etcd.client import ACCESS, Client, Member, create_client
+from ..module_utils._host.run import Failed
 
 
 def join(module: AnsibleModule, client: Client, identity: rules.Identity, live: list[Member]) -> None:

@@ -121,13 +121,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import hold, release, restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, Client, create_client
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import ACCESS as LOGIN
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ..module_utils._backup import restic
+from ..module_utils._cluster.host_lock import hold, release, restore_lock
+from ..module_utils._etcd import restore as rules
+from ..module_utils._etcd.client import ACCESS, Client, create_client
+from ..module_utils._etcd.snapshot import ACCESS as LOGIN
+from ..module_utils._etcd.snapshot import SNAPSHOT
+from ..module_utils._host.run import Failed, run
 
 
 class Restore:

@@ -137,7 +137,7 @@ chains:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import witness
+from ..module_utils._host import witness
 
 #: The action plugin validates the task against these too.
 ARGUMENTS = {

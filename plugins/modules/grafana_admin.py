@@ -45,14 +45,10 @@ RETURN = r"""
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._grafana import admin
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
+from ..module_utils._cluster.rest import Client, FailedError, UnreachableError
+from ..module_utils._grafana import admin
+from ..module_utils._host.run import Failed
+from ..module_utils._prometheus.access import ACCESS
 
 
 def main() -> None:

@@ -61,9 +61,9 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import FailedError, UnreachableError
-from ansible_collections.holdfast.platform.plugins.module_utils._grafana import health
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
+from ..module_utils._cluster.rest import FailedError, UnreachableError
+from ..module_utils._grafana import health
+from ..module_utils._prometheus.access import ACCESS
 
 
 def main() -> None:

@@ -57,14 +57,9 @@ steps:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnavailableError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._grafana import teams
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
+from ..module_utils._cluster.rest import Client, FailedError, UnavailableError, UnreachableError
+from ..module_utils._grafana import teams
+from ..module_utils._prometheus.access import ACCESS
 
 
 def main() -> None:

@@ -109,9 +109,9 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
-from ansible_collections.holdfast.platform.plugins.module_utils._host import checks
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from ..module_utils._cluster import member
+from ..module_utils._host import checks
+from ..module_utils._host.run import Failed, run
 
 
 def main() -> None:

@@ -73,8 +73,8 @@ import platform
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf, images
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._artifact import elf, images
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

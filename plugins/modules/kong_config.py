@@ -121,14 +121,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kong import api, dbless, hybrid, planner
+from ..module_utils._cluster.rest import Client, FailedError, UnreachableError
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._kong import api, dbless, hybrid, planner
 
 ERRORS = (Failed, OSError, FailedError, UnreachableError)
 

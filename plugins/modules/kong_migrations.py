@@ -72,9 +72,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.diff import mask
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._kong import migrations
+from ..module_utils._bundle.diff import mask
+from ..module_utils._host.run import CommandResult, Failed, run
+from ..module_utils._kong import migrations
 
 
 def run_migrations_command(config: str, command: str) -> CommandResult:

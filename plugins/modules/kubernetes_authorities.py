@@ -78,9 +78,9 @@ workloads:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import ca_rotation, kubeadm, serving, trust
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import ca_rotation, kubeadm, serving, trust
+from ..module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def publish_ca_bundle(module: AnsibleModule, trusted: str) -> None:

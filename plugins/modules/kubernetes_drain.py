@@ -81,9 +81,9 @@ nodes:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.drain import Node
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes.client import ARGUMENTS, connect
+from ..module_utils._kubernetes.drain import Node
 
 
 def main() -> None:

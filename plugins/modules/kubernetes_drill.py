@@ -71,10 +71,10 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import drill
+from ..module_utils._backup import restic
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import drill
 
 
 def main() -> None:

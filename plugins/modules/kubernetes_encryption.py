@@ -62,10 +62,10 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, create_client
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import encryption as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
+from ..module_utils._etcd.client import ACCESS, create_client
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import encryption as rules
+from ..module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def main() -> None:

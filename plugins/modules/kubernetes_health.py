@@ -65,9 +65,9 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, connect
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import health as rules
+from ..module_utils._kubernetes.client import ARGUMENTS, connect
 
 
 def main() -> None:

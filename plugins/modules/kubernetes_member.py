@@ -143,27 +143,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import engine
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    guard,
-    guard_spec,
-    host_lock,
-    refusals,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    member as cluster_member,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    kubeadm as kubernetes_kubeadm,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    member,
-    static,
-    trust,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import Adapter, api_unready_reason
+from ..module_utils._bundle import engine
+from ..module_utils._cluster import guard, guard_spec, host_lock, refusals
+from ..module_utils._cluster import member as cluster_member
+from ..module_utils._etcd.lock import lock_client
+from ..module_utils._host.run import Failed, run
+from ..module_utils._kubernetes import kubeadm as kubernetes_kubeadm
+from ..module_utils._kubernetes import member, static, trust
+from ..module_utils._kubernetes.guard import Adapter, api_unready_reason
 
 REQUIRED = ["address", "config", "server", "servers"]
 

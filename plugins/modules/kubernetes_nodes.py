@@ -82,14 +82,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, nodes, serving
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ARGUMENTS,
-    Client,
-    Object,
-    connect,
-)
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import applyset, nodes, serving
+from ..module_utils._kubernetes.client import ARGUMENTS, Client, Object, connect
 
 
 def main() -> None:

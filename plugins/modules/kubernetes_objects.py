@@ -111,10 +111,10 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import Apply, Outcome
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, Client, connect
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import applyset, kubeadm
+from ..module_utils._kubernetes.apply import Apply, Outcome
+from ..module_utils._kubernetes.client import ARGUMENTS, Client, connect
 
 _VERSION = "$(KUBERNETES_VERSION)"
 

@@ -107,21 +107,15 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore as etcd_restore
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, create_client
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    kubeadm as kubernetes_kubeadm,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    restore as kube_restore,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    static,
-)
+from ..module_utils._backup import restic
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._etcd import restore as etcd_restore
+from ..module_utils._etcd.client import ACCESS, create_client
+from ..module_utils._etcd.snapshot import SNAPSHOT
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import kubeadm as kubernetes_kubeadm
+from ..module_utils._kubernetes import restore as kube_restore
+from ..module_utils._kubernetes import static
 
 
 class Restore:

@@ -56,10 +56,10 @@ revision:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import ACCESS, create_client
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._etcd.client import ACCESS, create_client
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import restore
 
 
 def main() -> None:

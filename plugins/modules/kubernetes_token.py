@@ -50,9 +50,9 @@ from datetime import datetime, timedelta, timezone
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ARGUMENTS, Client, connect
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import kubeadm
+from ..module_utils._kubernetes.client import ARGUMENTS, Client, connect
 
 #: Token lifetime in minutes.
 LIFETIME_MINUTES = 15

@@ -97,19 +97,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard as cluster_guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, refusals
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    kubeadm as kubernetes_kubeadm,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import (
-    member,
-    upgrade,
-    version,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import Adapter
+from ..module_utils._cluster import guard as cluster_guard
+from ..module_utils._cluster import guard_spec, refusals
+from ..module_utils._etcd.lock import create_lock
+from ..module_utils._host.run import Failed
+from ..module_utils._kubernetes import kubeadm as kubernetes_kubeadm
+from ..module_utils._kubernetes import member, upgrade, version
+from ..module_utils._kubernetes.guard import Adapter
 
 
 def check_upgrade(module: AnsibleModule) -> dict[str, Any]:

@@ -132,10 +132,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._logs import loki, search
+from ..module_utils._elasticsearch import client as elasticsearch
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._logs import loki, search
 
 #: Every host is expected to log at least once in this many minutes.
 WINDOW_MINUTES = 10

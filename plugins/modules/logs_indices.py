@@ -60,9 +60,9 @@ indices:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._logs import keeping, shards
+from ..module_utils._elasticsearch import client as elasticsearch
+from ..module_utils._host.run import Failed
+from ..module_utils._logs import keeping, shards
 
 
 def main() -> None:

@@ -77,9 +77,9 @@ members:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.ring import Ring
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._logs.ring import Ring
 
 
 def main() -> None:

@@ -240,15 +240,9 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member, unfinished
-from ansible_collections.holdfast.platform.plugins.module_utils._host import (
-    minimum_versions,
-    packages,
-    repository,
-    requirements,
-    result_cache,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._cluster import member, unfinished
+from ..module_utils._host import minimum_versions, packages, repository, requirements, result_cache
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

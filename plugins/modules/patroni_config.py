@@ -142,22 +142,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard as cluster_guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, refusals
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard, patroni, patroni_restart
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_reconcile import (
-    NotConvergedError,
-    Outcome,
-    reconcile,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    Client,
-    FailedError,
-    UnavailableError,
-    UnreachableError,
-)
+from ..module_utils._cluster import guard as cluster_guard
+from ..module_utils._cluster import guard_spec, refusals
+from ..module_utils._etcd.lock import create_lock
+from ..module_utils._host.run import Failed
+from ..module_utils._postgresql import guard, patroni, patroni_restart
+from ..module_utils._postgresql.patroni_reconcile import NotConvergedError, Outcome, reconcile
+from ..module_utils._postgresql.patroni_rest import Client, FailedError, UnavailableError, UnreachableError
 
 #: Seconds to wait for a restarted member to be back in sync.
 SYNC_TIMEOUT = 180

@@ -70,8 +70,8 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_keys as keys
+from ..module_utils._host.run import Failed
+from ..module_utils._postgresql import pgbackrest_keys as keys
 
 
 def main() -> None:

@@ -99,11 +99,11 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_spec
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import adopt, driver, recovery
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore_steps as steps
+from ..module_utils._cluster import data_loss, guard_spec
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._host.run import Failed
+from ..module_utils._postgresql import adopt, driver, recovery
+from ..module_utils._postgresql import restore_steps as steps
 
 #: The unit that runs the copied data until it becomes the member's data directory.
 UNIT = "holdfast-postgresql-adopt"

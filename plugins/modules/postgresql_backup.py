@@ -71,9 +71,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup as rules
+from ..module_utils._host.journal import last_log_lines
+from ..module_utils._host.run import Failed, run
+from ..module_utils._postgresql import backup as rules
 
 UNIT = "holdfast-postgresql-backup@{}.service"
 RUN = Path("/var/lib/holdfast/postgresql-backup/run.json")

@@ -68,8 +68,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup as rules
+from ..module_utils._host.run import Failed, run
+from ..module_utils._postgresql import backup as rules
 
 REPORT = ["runuser", "-u", "postgres", "--", rules.SCRIPT, "report"]
 

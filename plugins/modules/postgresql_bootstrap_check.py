@@ -68,9 +68,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss, guard_spec
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import backup, restore_steps
+from ..module_utils._cluster import data_loss, guard_spec
+from ..module_utils._host.run import Failed, run
+from ..module_utils._postgresql import backup, restore_steps
 
 AS_POSTGRES = ["runuser", "-u", "postgres", "--"]
 

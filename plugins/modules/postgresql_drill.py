@@ -87,9 +87,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import drill, driver
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._postgresql import drill, driver
+from ..module_utils._postgresql import recovery as server
 
 
 def main() -> None:

@@ -143,8 +143,8 @@ leader:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, view
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import health as rules
+from ..module_utils._postgresql import driver, view
+from ..module_utils._postgresql import health as rules
 
 
 def main() -> None:

@@ -139,14 +139,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore_steps as steps
+from ..module_utils._cluster import guard_spec
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._etcd.lock import create_lock
+from ..module_utils._postgresql import driver
+from ..module_utils._postgresql import pgbackrest_choice as choice
+from ..module_utils._postgresql import recovery as server
+from ..module_utils._postgresql import restore as rules
+from ..module_utils._postgresql import restore_steps as steps
 
 
 def plan(module: AnsibleModule) -> dict[str, Any]:

@@ -159,14 +159,10 @@ statements:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, pool, reconcile
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import load as server
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
-    EMPTY_SERVER,
-    DesiredError,
-    parse,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import plan
+from ..module_utils._postgresql import driver, pool, reconcile
+from ..module_utils._postgresql import load as server
+from ..module_utils._postgresql.model import EMPTY_SERVER, DesiredError, parse
+from ..module_utils._postgresql.state import plan
 
 try:
     from ansible.module_utils.secrets import register_secret

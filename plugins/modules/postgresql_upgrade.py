@@ -141,16 +141,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, host_lock, unfinished
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
-    driver,
-    restore_steps,
-    upgrade_preflight,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade_steps as steps
+from ..module_utils._cluster import guard_spec, host_lock, unfinished
+from ..module_utils._etcd.lock import create_lock
+from ..module_utils._host.run import Failed
+from ..module_utils._postgresql import driver, restore_steps, upgrade_preflight
+from ..module_utils._postgresql import upgrade as rules
+from ..module_utils._postgresql import upgrade_steps as steps
 
 
 def plan(params: Mapping[str, Any]) -> dict[str, Any]:

@@ -72,14 +72,10 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
+from ..module_utils._cluster.rest import Client, FailedError, UnreachableError
+from ..module_utils._host.wait import until
+from ..module_utils._prometheus import health as rules
+from ..module_utils._prometheus.access import ACCESS
 
 
 def main() -> None:

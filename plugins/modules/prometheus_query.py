@@ -91,18 +91,9 @@ from urllib.parse import urlencode
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.range_query import (
-    align_series,
-    grid,
-    top_series,
-    trim_range,
-)
+from ..module_utils._cluster.rest import Client, FailedError, UnreachableError
+from ..module_utils._prometheus.access import ACCESS
+from ..module_utils._prometheus.range_query import align_series, grid, top_series, trim_range
 
 
 def main() -> None:

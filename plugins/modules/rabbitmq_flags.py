@@ -57,11 +57,11 @@ flags:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import versions
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.health import KHEPRI, disabled_flags
+from ..module_utils._cluster.members import path
+from ..module_utils._host.run import Failed
+from ..module_utils._rabbitmq import client as rabbitmq
+from ..module_utils._rabbitmq import versions
+from ..module_utils._rabbitmq.health import KHEPRI, disabled_flags
 
 
 def main() -> None:

@@ -52,10 +52,10 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import health as rules
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._rabbitmq import client as rabbitmq
+from ..module_utils._rabbitmq import health as rules
 
 
 def main() -> None:

@@ -118,12 +118,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member as cluster_member
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import cookie, health, limits, replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import member as rules
+from ..module_utils._cluster import member as cluster_member
+from ..module_utils._cluster.data_loss import unconfirmed
+from ..module_utils._host.run import Failed, run
+from ..module_utils._rabbitmq import client as rabbitmq
+from ..module_utils._rabbitmq import cookie, health, limits, replicas
+from ..module_utils._rabbitmq import member as rules
 
 
 def repair(client: rabbitmq.Client, params: dict[str, Any], *, check: bool) -> tuple[bool, list[str]]:

@@ -65,9 +65,9 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import limits
+from ..module_utils._host import packages
+from ..module_utils._host.run import Failed, run
+from ..module_utils._rabbitmq import limits
 
 SERVER = "rabbitmq-server"
 CONFIGURATION = Path("/etc/rabbitmq/rabbitmq.conf")

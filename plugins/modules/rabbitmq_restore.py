@@ -78,15 +78,15 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, Unreachable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import describe, parse_definitions
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.restore import select
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.snapshot import DEFINITIONS
+from ..module_utils._backup import restic
+from ..module_utils._cluster.host_lock import restore_lock
+from ..module_utils._cluster.members import OutcomeUnknown, Unreachable
+from ..module_utils._host.run import Failed
+from ..module_utils._rabbitmq import client as rabbitmq
+from ..module_utils._rabbitmq import plan as rules
+from ..module_utils._rabbitmq.model import describe, parse_definitions
+from ..module_utils._rabbitmq.restore import select
+from ..module_utils._rabbitmq.snapshot import DEFINITIONS
 
 
 def recreate(client: rabbitmq.Client, member: str, backup: dict[str, Any], *, check: bool) -> dict[str, Any]:

@@ -114,13 +114,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest as cluster_rest
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import REQUEST_TIMEOUT, OutcomeUnknown
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import export, model, replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import plan as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.run import converge
+from ..module_utils._cluster import rest as cluster_rest
+from ..module_utils._cluster.members import REQUEST_TIMEOUT, OutcomeUnknown
+from ..module_utils._host.run import Failed
+from ..module_utils._rabbitmq import client as rabbitmq
+from ..module_utils._rabbitmq import export, model, replicas
+from ..module_utils._rabbitmq import plan as rules
+from ..module_utils._reconcile.run import converge
 
 #: The first attempt normally applies everything. The others cover lost responses.
 ATTEMPTS = 3

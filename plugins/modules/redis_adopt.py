@@ -58,9 +58,9 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import adopt, data
+from ..module_utils._cluster import member
+from ..module_utils._host.run import Failed
+from ..module_utils._redis import adopt, data
 
 
 def main() -> None:

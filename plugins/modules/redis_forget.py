@@ -67,10 +67,10 @@ members:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import restore as rules
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._redis import cluster
+from ..module_utils._redis import restore as rules
 
 
 def main() -> None:

@@ -60,10 +60,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import health as rules
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._redis import cluster, shards
+from ..module_utils._redis import health as rules
 
 
 def check(params: dict[str, Any]) -> list[str]:

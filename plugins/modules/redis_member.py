@@ -95,10 +95,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data, shards, users
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import member as rules
+from ..module_utils._cluster import member
+from ..module_utils._host.run import Failed
+from ..module_utils._redis import cluster, data, shards, users
+from ..module_utils._redis import member as rules
 
 
 def read_processes(params: dict[str, Any], *components: str) -> dict[str, rules.Process]:

@@ -159,12 +159,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import hold, restore_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import check_free_space, require
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data, member, snapshot
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import restore as rules
+from ..module_utils._backup import restic
+from ..module_utils._cluster.host_lock import hold, restore_lock
+from ..module_utils._cluster.preflight import check_free_space, require
+from ..module_utils._host.run import Failed, run
+from ..module_utils._redis import cluster, data, member, snapshot
+from ..module_utils._redis import restore as rules
 
 #: Free space that a member needs in addition to its data, in bytes.
 HEADROOM = 64 * 1024 * 1024

@@ -80,9 +80,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import shards as rules
+from ..module_utils._host.run import Failed
+from ..module_utils._redis import cluster
+from ..module_utils._redis import shards as rules
 
 POLL_INTERVAL = 0.5
 

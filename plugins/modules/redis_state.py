@@ -65,12 +65,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, member, shards, users
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import state as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Client, Unreachable, parse_pairs
+from ..module_utils._host.login import Refused
+from ..module_utils._host.run import Failed
+from ..module_utils._host.wait import until
+from ..module_utils._redis import cluster, member, shards, users
+from ..module_utils._redis import state as rules
+from ..module_utils._redis.client import Client, Unreachable, parse_pairs
 
 
 def plans(client: Client, component: str, given: dict[str, Any], reading: cluster.ClusterView) -> Iterator[users.Plan]:

@@ -115,14 +115,11 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import directory
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.bootstrap import (
-    needs_initial_backup,
-    previous_cluster_losses,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._backup import directory
+from ..module_utils._backup import restic as rules
+from ..module_utils._cluster.bootstrap import needs_initial_backup, previous_cluster_losses
+from ..module_utils._cluster.data_loss import unconfirmed
+from ..module_utils._host.run import Failed
 
 EMPTY_RESULT: dict[str, Any] = {"repositories": {}, "bytes": 0, "statistics": {}}
 

@@ -62,7 +62,7 @@ RETURN = r"""#"""
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic, restic_keys
+from ..module_utils._backup import restic, restic_keys
 
 
 def main() -> None:

@@ -91,8 +91,8 @@ leaders:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
-from ansible_collections.holdfast.platform.plugins.module_utils._operations import rollout
+from ..module_utils._builtin import SERVICES
+from ..module_utils._operations import rollout
 
 
 def main() -> None:

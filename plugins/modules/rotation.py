@@ -160,8 +160,8 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import fence
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._cluster import fence
+from ..module_utils._host.run import Failed
 
 #: The action plugin validates the task against these too.
 ARGUMENTS = {

@@ -81,8 +81,8 @@ RETURN = r"""#"""
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import sftp_login
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._backup import sftp_login
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

@@ -93,14 +93,9 @@ from datetime import datetime, timezone
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnavailableError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus import silences
-from ansible_collections.holdfast.platform.plugins.module_utils._prometheus.access import ACCESS
+from ..module_utils._cluster.rest import Client, FailedError, UnavailableError, UnreachableError
+from ..module_utils._prometheus import silences
+from ..module_utils._prometheus.access import ACCESS
 
 
 def main() -> None:

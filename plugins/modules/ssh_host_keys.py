@@ -89,8 +89,8 @@ known_hosts:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import result_cache, ssh_host_keys
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ..module_utils._host import result_cache, ssh_host_keys
+from ..module_utils._host.run import Failed
 
 
 def main() -> None:

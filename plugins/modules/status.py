@@ -97,8 +97,8 @@ skipped_services:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
-from ansible_collections.holdfast.platform.plugins.module_utils._operations import status
+from ..module_utils._builtin import SERVICES
+from ..module_utils._operations import status
 
 
 def main() -> None:

@@ -74,9 +74,9 @@ ports:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import trust
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.login import offers_tls
+from ..module_utils._certificate import trust
+from ..module_utils._host.run import Failed
+from ..module_utils._postgresql.login import offers_tls
 
 
 def main() -> None:

@@ -98,8 +98,8 @@ seconds:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._builtin import SERVICES
-from ansible_collections.holdfast.platform.plugins.module_utils._operations import upgrade
+from ..module_utils._builtin import SERVICES
+from ..module_utils._operations import upgrade
 
 
 def main() -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import struct
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 #: e_machine: EM_X86_64, EM_AARCH64.
 MACHINES = {62: "amd64", 183: "arm64"}

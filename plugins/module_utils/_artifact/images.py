@@ -16,10 +16,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import versions
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.wire import hash_file
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._bundle.wire import hash_file
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import versions
 
 CTR = ("/usr/local/bin/ctr", "--namespace", "k8s.io")
 PINNED = "io.cri-containerd.pinned"

@@ -28,9 +28,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import IO, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host import directories
+from .._host.run import Failed
+from . import elf
 
 ROOT = Path("/opt/holdfast/artifacts")
 RECORD = "record.json"

@@ -14,16 +14,10 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._assess import (
-    data,
-    firewall,
-    host_access,
-    listening,
-    modified_files,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store
-from ansible_collections.holdfast.platform.plugins.module_utils._host import minimum_versions, requirements
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._bundle import store
+from .._host import minimum_versions, requirements
+from .._host.run import Failed, run
+from . import data, firewall, host_access, listening, modified_files
 
 
 def managed_services(root: Path = store.ROOT) -> list[str]:

@@ -16,7 +16,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host.run import Failed, run
 
 #: The `base` role replaces this file. Tables defined only here or in its includes disappear at the next boot.
 CONFIG_FILE = Path("/etc/nftables.conf")

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
+from .._host.run import run
 
 USER = re.compile(r'\("([^"]+)",pid=(\d+)')
 UNIT = re.compile(r"/([^/\n]+\.(?:service|scope))(?=[/\n]|$)")

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
+from .._bundle import store
+from .._host.run import run
 
 #: Checksums of the packaged files that ucf installed, which dpkg does not track (ucf(1)).
 UCF = Path("/var/lib/ucf/hashfile")

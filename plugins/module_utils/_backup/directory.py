@@ -11,14 +11,8 @@ import stat
 import time
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import (
-    MANIFEST,
-    BackupError,
-    Settings,
-    StoredBackup,
-    fetch,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
+from .._host.run import run
+from .restic import MANIFEST, BackupError, Settings, StoredBackup, fetch
 
 
 def restore_directory(settings: Settings, backup: StoredBackup, directory: Path, unit: str = "") -> str:

@@ -14,9 +14,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import BackupError, Settings
-from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
+from .._host import directories
+from . import restic
+from .restic import BackupError, Settings
 
 # Maximum number of keys with the same passphrase: concurrent runs can add duplicates.
 _MAX_DUPLICATES = 5

@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
+from .._host import directories
+from .._host.run import CommandResult, Failed, run
 
 OPTIONS = {
     "name": {"type": "str", "required": True},

@@ -17,11 +17,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks, Services
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import read_units
-from ansible_collections.holdfast.platform.plugins.module_utils._host import directories, durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import ApiKeys, Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._cluster.hooks import Hooks, Services
+from .._cluster.member import read_units
+from .._host import directories, durable
+from .._host.login import ApiKeys, Login, Refused
+from .._host.run import Failed, run
 
 #: Pending reloads and restarts, as {unit: effect}. Kept on disk so that an interrupted run does not lose them.
 PENDING = Path("/var/lib/holdfast/credentials/pending.json")

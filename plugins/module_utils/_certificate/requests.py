@@ -19,10 +19,10 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store as bundle_store
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import merge_effects
-from ansible_collections.holdfast.platform.plugins.module_utils._host import directories, durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._bundle import store as bundle_store
+from .._bundle.plan import merge_effects
+from .._host import directories, durable
+from .._host.run import Failed, run
 
 # Minimal configuration for `openssl req`: the controller uses only the public key of a CSR.
 _REQUEST = "[req]\ndistinguished_name = dn\nprompt = no\n[dn]\nCN = holdfast\n"

@@ -16,9 +16,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import directories
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._host import directories
+from .._host.run import run
+from .._host.wait import until
 
 BASE = Path("/etc/holdfast")
 

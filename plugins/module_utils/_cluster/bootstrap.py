@@ -10,12 +10,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import (
-    Settings,
-    StoredBackup,
-    format_time,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
+from .._backup.restic import Settings, StoredBackup, format_time
+from .data_loss import Loss
 
 
 def previous_cluster_losses(settings: Settings, listings: Mapping[str, Sequence[StoredBackup] | str]) -> list[Loss]:

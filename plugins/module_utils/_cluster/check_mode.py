@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from urllib.parse import urlsplit
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host import ports
+from .._host.run import Failed
 
 #: Seconds to wait for running members. Enough for an election; only a real run can start a member that is down.
 MAX_WAIT = 60

@@ -9,8 +9,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from .._host.run import Failed
+from .._host.wait import REAL, Clock, until
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule

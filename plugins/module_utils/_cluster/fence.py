@@ -16,8 +16,8 @@ import time
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host import durable
+from .._host.run import Failed
 
 ROOT = Path("/var/lib/holdfast/rotation")
 

@@ -14,9 +14,9 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from typing import Any, Protocol, runtime_checkable
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from .._host.run import Failed
+from .._host.wait import REAL, Clock, until
+from .lock import Lock
 
 #: Seconds to wait for a blocking reason to clear before refusing: a member that has just started is not in sync yet.
 GRACE_PERIOD = 20

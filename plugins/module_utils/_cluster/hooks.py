@@ -12,14 +12,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 if TYPE_CHECKING:
-    from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
-    from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Adapter
-    from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-    from ansible_collections.holdfast.platform.plugins.module_utils._host.login import ApiKeys, Login
-    from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+    from .._backup.repository import Repository
+    from .._host.login import ApiKeys, Login
+    from .._status.report import Report
+    from .guard import Adapter
+    from .lock import Lock
 
 #: The `guard` option of a module.
 Options = Mapping[str, Any]

@@ -15,9 +15,9 @@ from contextlib import AbstractContextManager, contextmanager
 from datetime import datetime, timezone
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._host import durable
+from .._host.run import Failed
+from .._host.wait import until
 
 #: Holds one file per unit that a restore keeps stopped, with a human-readable reason. No run starts such a unit.
 HELD = Path("/var/lib/holdfast/held")

@@ -23,7 +23,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass
 from typing import Protocol
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 #: Lease TTL in seconds.
 LEASE_TTL = 30

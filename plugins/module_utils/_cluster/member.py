@@ -12,9 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host.journal import last_log_lines
+from .._host.run import Failed, run
+from . import rest
 
 #: Properties that list the units which start a unit.
 STARTERS = ("WantedBy", "RequiredBy", "TriggeredBy", "UpheldBy")

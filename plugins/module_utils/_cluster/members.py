@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from typing import Any, ClassVar
 from urllib.parse import quote
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
+from . import rest
 
 #: Module options for connecting to the members. Each service's doc fragment documents them.
 ACCESS: dict[str, dict[str, Any]] = {

@@ -9,7 +9,7 @@ import shutil
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 
 class PreflightError(Failed):

@@ -11,9 +11,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import Adapter, Refused, predict_refusal
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from .._host import durable
+from .guard import Adapter, Refused, predict_refusal
+from .lock import Lock
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule

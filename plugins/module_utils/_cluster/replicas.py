@@ -12,9 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import Ready, probe
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host.run import Failed, run
+from .hooks import Hooks
+from .member import Ready, probe
 
 
 @dataclass(frozen=True)

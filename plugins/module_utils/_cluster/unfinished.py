@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host import durable
+from .._host.run import Failed
 
 #: Holds one file per service, with the error message for other operations.
 ROOT = Path("/var/lib/holdfast/unfinished")

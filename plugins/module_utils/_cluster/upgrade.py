@@ -16,9 +16,9 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host import packages as host_packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host import packages as host_packages
+from .._host.run import Failed, run
+from .hooks import Services
 
 DPKG_INFO = Path("/var/lib/dpkg/info")
 #: Free bytes required on the file systems that packages are installed to, in addition to apt's own requirement.

@@ -13,13 +13,13 @@ import contextlib
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import client as consul
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Unreachable, path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._host import durable
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import client as consul
+from . import cluster
+from .client import Client, Unreachable, path
+from .cluster import Access
 
 #: The ID of the global-management policy (agent/structs/acl.go).
 MANAGEMENT_POLICY_ID = "00000000-0000-0000-0000-000000000001"

@@ -16,8 +16,8 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import quote, urlencode
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster import rest
+from .._host.run import Failed
 
 #: Module options for connecting to the cluster; documented in the `consul` doc fragment.
 ACCESS: dict[str, dict[str, Any]] = {

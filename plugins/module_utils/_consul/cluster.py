@@ -9,8 +9,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Unreachable, path
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
+from .client import Client, Unreachable, path
 
 #: Timeout in seconds for a query about one server's local state.
 QUERY_TIMEOUT = 3

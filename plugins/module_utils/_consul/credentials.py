@@ -12,15 +12,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
-    Client,
-    Refused,
-    UnknownOutcome,
-    path,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import drop_empty
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.state import normalize_grants
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from .._host import durable
+from .client import Client, Refused, UnknownOutcome, path
+from .model import drop_empty
+from .state import normalize_grants
 
 #: ACL objects by kind, in dependency order. Each object has `id` and `body`, and is keyed by its name or secret.
 Acls = dict[str, dict[str, dict[str, Any]]]

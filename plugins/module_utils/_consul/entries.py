@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 #: Fields that Consul adds to an entry or to an intention source.
 COMPUTED = frozenset(

@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import Access, ClusterView
+from . import cluster
+from .client import path
+from .cluster import Access, ClusterView
 
 #: The first version that supports leadership transfer.
 MIN_TRANSFER_VERSION = (1, 15)

@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, Refused, path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import ClusterView
+from .client import Client, Refused, path
+from .cluster import ClusterView
 
 
 @dataclass(frozen=True)

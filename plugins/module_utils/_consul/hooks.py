@@ -9,12 +9,12 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.guard import Adapter
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
+from .._cluster.hooks import Hooks
+from .._host.login import Login, Refused
+from .._status.report import Report, down
+from . import cluster
+from .client import Client
+from .guard import Adapter
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:

@@ -9,7 +9,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host.run import Failed, run
 
 CURRENT = Path("/opt/holdfast/artifacts/consul/current")
 BINARY = "/usr/local/bin/consul"

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, path
+from .client import Client, path
 
 
 class KeyringRequest(NamedTuple):

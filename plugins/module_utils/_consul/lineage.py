@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
+from .._backup.restic import StoredBackup
 
 
 def ambiguity(backups: Sequence[StoredBackup], describe: Callable[[StoredBackup], Mapping[str, Any]]) -> str:

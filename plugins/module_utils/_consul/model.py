@@ -18,9 +18,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, kv_export
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.ledger import fingerprint
+from .._host.run import Failed
+from .._reconcile.ledger import fingerprint
+from . import entries, kv_export
 
 Spec = Mapping[str, Any]
 

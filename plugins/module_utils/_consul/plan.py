@@ -13,15 +13,9 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import model
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import DesiredState, Key, Spec
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import (
-    Change,
-    Claim,
-    Plan,
-    compare,
-    diff,
-)
+from .._reconcile.plan import Change, Claim, Plan, compare, diff
+from . import model
+from .model import DesiredState, Key, Spec
 
 _ORDER = {kind: number for number, kind in enumerate(("policy", "role", "token", *model.ENTRY_KINDS, "kv"))}
 

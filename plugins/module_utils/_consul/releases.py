@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import Client, path
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import QUERY_TIMEOUT
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
+from .._host.run import Failed
+from .._host.version import parse
+from .client import Client, path
+from .cluster import QUERY_TIMEOUT
 
 #: The maximum number of release series that one upgrade may advance.
 MAX_SERIES_STEP = 2

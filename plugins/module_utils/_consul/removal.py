@@ -8,15 +8,10 @@ from __future__ import annotations
 import contextlib
 import time
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
-    Client,
-    Refused,
-    UnknownOutcome,
-    path,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.cluster import ClusterView
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._host.run import Failed
+from .._host.wait import until
+from .client import Client, Refused, UnknownOutcome, path
+from .cluster import ClusterView
 
 
 def check_removable(name: str, view: ClusterView) -> None:

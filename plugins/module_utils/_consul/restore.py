@@ -13,17 +13,11 @@ import json
 import uuid
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.bootstrap import create_management_token
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
-    Client,
-    Refused,
-    UnknownOutcome,
-    Unreachable,
-    path,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._host.run import Failed
+from .._host.wait import until
+from . import cluster
+from .bootstrap import create_management_token
+from .client import Client, Refused, UnknownOutcome, Unreachable, path
 
 #: A key that is written just before a restore. Once its value is gone, the snapshot has been restored.
 MARKER = "holdfast/restore"

@@ -19,18 +19,13 @@ from datetime import datetime, timezone
 from functools import partial
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._consul import entries, model
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.client import (
-    Client,
-    Refused,
-    UnknownOutcome,
-    path,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.model import DesiredState, Key, Spec
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.plan import LiveObject, plan
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import run
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Plan
+from .._host.run import Failed
+from .._reconcile import run
+from .._reconcile.plan import Change, Plan
+from . import entries, model
+from .client import Client, Refused, UnknownOutcome, path
+from .model import DesiredState, Key, Spec
+from .plan import LiveObject, plan
 
 #: Transaction limits: operations (agent/txn_endpoint.go), leaving one for the history entry, and bytes.
 MAX_TXN_OPERATIONS, MAX_TXN_BYTES = 127, 400 * 1024

@@ -10,17 +10,10 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, state
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    Client,
-    ignore_status,
-    read,
-    serving,
-    views,
-    write_with_retry,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import KINDS
+from .._cluster.members import path
+from . import keys, state
+from .client import Client, ignore_status, read, serving, views, write_with_retry
+from .plan import KINDS
 
 _FIELDS = ("roles", "full_name", "email", "metadata", "enabled")
 

@@ -13,16 +13,11 @@ import contextlib
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    Client,
-    View,
-    serving,
-    views,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._cluster.data_loss import Loss
+from .._host import durable
+from .._host.run import Failed, run
+from .._host.wait import until
+from .client import Client, View, serving, views
 
 #: Passes the initial master nodes to the next start only. The unit then deletes the file.
 ENVIRONMENT = Path("/var/lib/holdfast/elasticsearch/first-start")

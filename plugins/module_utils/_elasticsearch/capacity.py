@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import CLUSTER_TIMEOUT, Client
+from .client import CLUSTER_TIMEOUT, Client
 
 WATERMARK = "cluster.routing.allocation.disk.watermark.low"
 _UNITS = {"": 0, "k": 1, "m": 2, "g": 3, "t": 4, "p": 5}

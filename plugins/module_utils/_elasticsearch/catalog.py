@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import snapshots
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.health import INDEX
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._backup import restic
+from .._host.run import Failed
+from . import snapshots
+from .client import Client
+from .health import INDEX
 
 #: Prefix for the health check index when it is test-restored from a snapshot.
 TEST_RESTORE_PREFIX = "copy-of-"

@@ -18,9 +18,9 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import members, rest
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, Unreachable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster import members, rest
+from .._cluster.members import Refused, Unreachable
+from .._host.run import Failed
 
 #: Connection options of the modules, documented in the `elasticsearch` doc fragment.
 ACCESS = members.ACCESS

@@ -9,9 +9,9 @@ import time
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import create_client, read
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._cluster.drain import Drain, Poll
+from .._host.wait import until
+from .client import create_client, read
 
 #: Endpoints that the exporter queries on its local member.
 METRICS_PATHS = ("/_nodes", "/_cluster", "/_cat")

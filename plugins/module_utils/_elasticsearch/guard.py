@@ -17,16 +17,12 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    CLUSTER_TIMEOUT,
-    View,
-    serving,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import ALLOCATION, PRIMARIES_ONLY
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._cluster.guard import TransientReason
+from .._host.run import Failed
+from .._host.wait import until
+from . import client as elasticsearch
+from .client import CLUSTER_TIMEOUT, View, serving
+from .plan import ALLOCATION, PRIMARIES_ONLY
 
 #: Timeouts in seconds for a member to rejoin, and for re-enabling shard allocation.
 REJOIN_TIMEOUT, ALLOCATION_TIMEOUT = 300, 60

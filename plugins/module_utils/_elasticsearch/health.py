@@ -10,19 +10,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    CLUSTER_TIMEOUT,
-    Client,
-    View,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
-    ALLOCATION,
-    EXCLUDED,
-    REMOVAL_MARKER,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.versions import unreadable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster.members import path
+from .._host.run import Failed
+from .client import CLUSTER_TIMEOUT, Client, View
+from .plan import ALLOCATION, EXCLUDED, REMOVAL_MARKER
+from .versions import unreadable
 
 #: The index for test documents.
 INDEX = "holdfast-verify"

@@ -10,15 +10,15 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import client as elasticsearch
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, versions
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import Adapter
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+from .._cluster.hooks import Hooks
+from .._host.login import Login, Refused
+from .._status.report import Report
+from . import client as elasticsearch
+from . import keys, versions
+from .guard import Adapter
 
 if TYPE_CHECKING:
-    from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
+    from .._backup.repository import Repository
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:
@@ -60,7 +60,7 @@ def api_keys(login: Login, user: str, password: str, file: Path, given: Mapping[
 
 
 def _repositories(service: str) -> list[Repository]:
-    from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import listing
+    from . import listing
 
     return listing.repositories(service)
 

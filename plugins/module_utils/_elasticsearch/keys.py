@@ -20,15 +20,10 @@ from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    ELECTION_TIMEOUT,
-    Client,
-    ignore_status,
-    read,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import fingerprint
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster.members import Refused, path
+from .._host.run import Failed
+from .client import ELECTION_TIMEOUT, Client, ignore_status, read
+from .plan import fingerprint
 
 API_KEY_PATH = "/_security/api_key"
 #: The metadata field that records a key's declaration.

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host.run import Failed, run
 
 KEYSTORE_TOOL = Path("/usr/share/elasticsearch/bin/elasticsearch-keystore")
 KEYSTORE = Path("/etc/elasticsearch/elasticsearch.keystore")

@@ -8,9 +8,9 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Backup, Repository
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import catalog, snapshots
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
+from .._backup.repository import Backup, Repository
+from . import catalog, snapshots
+from .client import Client
 
 SETTINGS = Path("/etc/holdfast/elasticsearch/copies.json")
 

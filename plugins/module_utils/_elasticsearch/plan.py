@@ -16,10 +16,10 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import plan as core
+from .._cluster.members import path
+from .._host.run import Failed
+from .._reconcile import ledger
+from .._reconcile import plan as core
 
 Key = tuple[str, str]
 Objects = dict[Key, Any]

@@ -13,27 +13,12 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    Client,
-    read,
-    views,
-    write_with_retry,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import (
-    SHARDS,
-    Shard,
-    State,
-    parse_shards,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.health import allocation_denials
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
-    EXCLUDED,
-    REMOVAL_MARKER,
-    add_exclusion,
-    remove_exclusion,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._host.run import Failed
+from .._host.wait import until
+from .client import Client, read, views, write_with_retry
+from .guard import SHARDS, Shard, State, parse_shards
+from .health import allocation_denials
+from .plan import EXCLUDED, REMOVAL_MARKER, add_exclusion, remove_exclusion
 
 VOTING_EXCLUSIONS = "/_cluster/voting_config_exclusions"
 #: Seconds to wait for the cluster to notice that a member has stopped.

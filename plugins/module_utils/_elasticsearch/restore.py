@@ -10,27 +10,15 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import accounts, snapshots
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.catalog import (
-    AUTOMATIC,
-    TEST_RESTORE_PREFIX,
-    Snapshot,
-    is_data,
-    matches,
-    stream_or_index,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    Client,
-    read,
-    write,
-    write_with_retry,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.guard import abbreviate
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.health import INDEX
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._backup.restic import StoredBackup
+from .._cluster.members import OutcomeUnknown, path
+from .._host.run import Failed
+from .._host.wait import until
+from . import accounts, snapshots
+from .catalog import AUTOMATIC, TEST_RESTORE_PREFIX, Snapshot, is_data, matches, stream_or_index
+from .client import Client, read, write, write_with_retry
+from .guard import abbreviate
+from .health import INDEX
 
 #: Seconds to wait for a shard to start recovering.
 RECOVERY_START_TIMEOUT = 120

@@ -19,11 +19,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import restic
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read, write
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._backup import restic
+from .._backup.restic import StoredBackup
+from .._cluster.members import OutcomeUnknown, path
+from .._host.run import Failed
+from .client import Client, read, write
 
 #: The key of Holdfast's section in a snapshot's metadata.
 METADATA_KEY = "holdfast"

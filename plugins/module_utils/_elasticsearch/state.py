@@ -13,24 +13,14 @@ from contextlib import contextmanager
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import OutcomeUnknown, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import keys, removal
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import plan as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    CLUSTER_TIMEOUT,
-    Client,
-    accepts_login,
-    ignore_status,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.plan import (
-    KINDS,
-    LEDGER_KEY,
-    Key,
-    Objects,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger, run
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change
+from .._cluster.members import OutcomeUnknown, Refused
+from .._host.run import Failed
+from .._reconcile import ledger, run
+from .._reconcile.plan import Change
+from . import keys, removal
+from . import plan as rules
+from .client import CLUSTER_TIMEOUT, Client, accepts_login, ignore_status
+from .plan import KINDS, LEDGER_KEY, Key, Objects
 
 #: Maximum number of concurrent requests.
 _CONCURRENCY = 8

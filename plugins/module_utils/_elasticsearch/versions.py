@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
+from .._host.version import parse
 
 #: The last minor version of each major one: the only one that can be upgraded to the next major version.
 LAST_MINOR: Mapping[int, int] = {6: 8, 7: 17, 8: 19}

@@ -14,15 +14,8 @@ import secrets
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
-    INVALID_ARGUMENT,
-    Client,
-    OutcomeUnknown,
-    Refused,
-    decode_field,
-    encode_field,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
+from .client import INVALID_ARGUMENT, Client, OutcomeUnknown, Refused, decode_field, encode_field
 
 #: etcd's built-in superuser and its role.
 ROOT = "root"

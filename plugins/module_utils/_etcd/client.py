@@ -19,9 +19,9 @@ from http import HTTPStatus
 from ssl import SSLContext
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
+from .._cluster import rest
+from .._host.run import Failed
+from .._host.wait import REAL, Clock
 
 # gRPC status codes (https://grpc.github.io/grpc/core/md_doc_statuscodes.html)
 INVALID_ARGUMENT = 3

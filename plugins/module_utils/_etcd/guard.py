@@ -10,15 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
-    Client,
-    Member,
-    OutcomeUnknown,
-    Status,
-    create_client,
-    status_or_error,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
+from .client import Client, Member, OutcomeUnknown, Status, create_client, status_or_error
 
 #: Maximum number of log entries by which a member may lag behind the most advanced one.
 MAX_LAG = 1000

@@ -8,13 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
-    Client,
-    Member,
-    Status,
-    status_or_error,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
+from .client import Client, Member, Status, status_or_error
 
 
 @dataclass(frozen=True)

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client as etcd
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import guard, versions
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+from .._cluster.hooks import Hooks
+from .._host.login import Login, Refused
+from .._status.report import Report
+from . import client as etcd
+from . import guard, versions
 
 
 def report(options: Mapping[str, Any], _service: str) -> Report:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import LeaseExpired, Lock, Unlocked
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client as etcd
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import decode_field, encode_field
+from .._cluster.lock import LeaseExpired, Lock, Unlocked
+from . import client as etcd
+from .client import decode_field, encode_field
 
 
 class Store:

@@ -12,7 +12,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
+from .._host import durable
+from .._host.as_owner import as_owner
+from .._host.run import Failed, run
+from .._host.wait import until
+from .client import (
     DEADLINE_EXCEEDED,
     FAILED_PRECONDITION,
     UNAVAILABLE,
@@ -23,10 +27,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     Status,
     Unreachable,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
 
 MEMBER = "member"  # has data, and the cluster (if reachable) lists it
 LEARNER = "learner"  # has data but is not a voter yet: its join was interrupted

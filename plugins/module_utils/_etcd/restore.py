@@ -22,20 +22,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import check_free_space, require
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import ROOT, range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import (
-    INVALID_ARGUMENT,
-    Client,
-    OutcomeUnknown,
-    Refused,
-    encode_field,
-    revoke_lease,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import start_first_time
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._cluster.preflight import check_free_space, require
+from .._host.as_owner import as_owner, make_directory
+from .._host.run import Failed, run
+from .._host.wait import until
+from .auth import ROOT, range_end
+from .client import INVALID_ARGUMENT, Client, OutcomeUnknown, Refused, encode_field, revoke_lease
+from .member import start_first_time
 
 #: etcd's subdirectory in the data directory. The data directory itself is never moved: it may be a mount point, or
 #: contain the data of another service's member.

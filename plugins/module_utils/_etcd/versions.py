@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
+from .._host.version import parse
 
 #: The minimum patch release for an upgrade to the next minor version. From older releases, etcd may start with members
 #: from an outdated membership (etcd #19557, #20793).

@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from http import HTTPStatus
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import Client, FailedError
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
+from .._cluster.rest import Client, FailedError
+from .._host.run import run
 
 _CLI = ("grafana", "cli", "--homepath", "/usr/share/grafana", "--config", "/etc/grafana/grafana.ini")
 

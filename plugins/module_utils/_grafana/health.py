@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
+from .._cluster import rest
 
 #: Seconds. Longer than Grafana's own 30 for a data source, so that its error arrives.
 _QUERY_TIMEOUT = 40

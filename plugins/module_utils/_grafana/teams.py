@@ -11,9 +11,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import Client, FailedError
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import run
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, compare
+from .._cluster.rest import Client, FailedError
+from .._reconcile import run
+from .._reconcile.plan import Change, compare
 
 #: Grafana's numeric folder permission levels.
 LEVELS = {"view": 1, "edit": 2}

@@ -11,7 +11,7 @@ import ssl
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
+from .run import CommandResult, Failed, run
 
 
 def run_check(argv: Sequence[str], expect: str, failure_message: str) -> str:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .run import Failed, run
 
 
 def last_log_lines(unit: str, lines: int = 12, invocation: str = "") -> str:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .run import Failed
 
 
 class Refused(Failed):

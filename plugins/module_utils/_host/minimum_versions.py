@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from . import packages
+from .run import Failed, run
 
 #: {service: its title, versions: {package: the oldest supported version}, repository: the vendor's URL, if any}.
 Minimum = Mapping[str, Any]

@@ -12,9 +12,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
+from . import durable
+from .run import CommandResult, Failed, run
+from .wait import REAL, Clock
 
 # invoke-rc.d runs this script before it starts a service; exit status 101 forbids the start
 # (https://people.debian.org/~hmh/invokerc.d-policyrc.d-specification.txt).

@@ -13,8 +13,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable, packages, signing_key
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from . import durable, packages, signing_key
+from .run import Failed, run
 
 #: The `repository` option of the `packages` module.
 OPTION: dict[str, Any] = {

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .run import Failed, run
 
 _SYS_RESOURCE = 24  # CAP_SYS_RESOURCE (linux/capability.h)
 

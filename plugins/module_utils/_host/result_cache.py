@@ -20,7 +20,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from . import durable
 
 ROOT = Path("/var/lib/holdfast/settled")
 #: The files that map account names to IDs.

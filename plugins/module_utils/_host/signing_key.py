@@ -14,7 +14,7 @@ import re
 import textwrap
 from collections.abc import Iterator
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .run import Failed
 
 BEGIN, END = "-----BEGIN PGP PUBLIC KEY BLOCK-----", "-----END PGP PUBLIC KEY BLOCK-----"
 _PRIMARY_KEY = 6

@@ -16,8 +16,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .run import CommandResult, Failed, run
+from .wait import until
 
 #: The directory of the generations.
 HOME = Path("/etc/ssh/holdfast")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .run import Failed
 
 Version = tuple[int, int, int]
 

@@ -10,17 +10,13 @@ from collections.abc import Iterable
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.diff import mask
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.dbless import is_stale_worker_error
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.planner import KINDS, Plan, Step, plan, tag_steps
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.run import converge_within
+from .._bundle.diff import mask
+from .._cluster.rest import Client, FailedError, UnreachableError
+from .._host.run import Failed
+from .._host.wait import REAL, Clock
+from .._reconcile.run import converge_within
+from .dbless import is_stale_worker_error
+from .planner import KINDS, Plan, Step, plan, tag_steps
 
 #: Request timeout in seconds. The database may be busy with another request, or failing over.
 TIMEOUT = 30

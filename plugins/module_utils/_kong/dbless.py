@@ -12,15 +12,10 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import quote
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.diff import mask
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    ResponseLostError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from .._bundle.diff import mask
+from .._cluster.rest import Client, FailedError, ResponseLostError, UnreachableError
+from .._host.run import Failed
+from .._host.wait import REAL, Clock, until
 
 #: The status that Kong returns while it loads another configuration.
 BUSY = HTTPStatus.TOO_MANY_REQUESTS

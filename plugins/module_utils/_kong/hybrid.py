@@ -12,9 +12,9 @@ from __future__ import annotations
 import json
 from http import HTTPStatus
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import Client, FailedError
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.dbless import config_hash
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.planner import TAG_PREFIX
+from .._cluster.rest import Client, FailedError
+from .dbless import config_hash
+from .planner import TAG_PREFIX
 
 MARKER_UPSTREAM = f"{TAG_PREFIX}declared"
 

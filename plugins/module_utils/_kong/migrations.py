@@ -13,8 +13,8 @@ import json
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
+from .._host.run import CommandResult, Failed
+from .._host.wait import REAL, Clock
 
 #: Kong's messages while another migration holds the lock.
 BUSY = ("another node is performing database changes", "timeout")

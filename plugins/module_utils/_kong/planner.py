@@ -19,7 +19,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Claim, compare
+from .._reconcile.plan import Change, Claim, compare
 
 #: The prefix of the tag, and the placeholder tag that is used until the hash is known.
 TAG_PREFIX = "holdfast-"

@@ -9,18 +9,13 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from http import HTTPStatus
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import unconfirmed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, dependents
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import MANAGER, Key, Scope
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    ApiError,
-    Client,
-    Object,
-    Resource,
-)
+from .._cluster.data_loss import unconfirmed
+from .._host.run import Failed
+from .._host.wait import until
+from . import applyset, dependents
+from . import client as kube
+from .applyset import MANAGER, Key, Scope
+from .client import ApiError, Client, Object, Resource
 
 
 @dataclass

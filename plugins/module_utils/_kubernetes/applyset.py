@@ -18,12 +18,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    Object,
-    conditions,
-    not_ready_reason,
-)
+from .._host.run import Failed
+from .client import Object, conditions, not_ready_reason
 
 #: The field manager for server-side apply.
 MANAGER = "holdfast"

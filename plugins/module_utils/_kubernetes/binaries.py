@@ -11,9 +11,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import images
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import static
+from .._artifact import images
+from .._host.run import Failed, run
+from . import static
 
 #: A flag in a manifest written by kubeadm.
 _FLAG = re.compile(r"(?m)^    - (--[\w-]+)(?:=(.*))?$")

@@ -15,13 +15,13 @@ from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import trust as certificate_trust
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset, trust
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import MERGE, Client, Object
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import CA
+from .._certificate import trust as certificate_trust
+from .._cluster import rest
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import applyset, trust
+from .client import MERGE, Client, Object
+from .kubeadm import CA
 
 #: The ConfigMap in every namespace in which the controller manager publishes the CA bundle for pods.
 ROOT_CA_CONFIGMAP = "kube-root-ca.crt"

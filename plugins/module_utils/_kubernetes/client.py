@@ -20,8 +20,8 @@ from pathlib import Path
 from ssl import SSLContext, SSLError
 from typing import Any, TypeVar
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._cluster import rest
+from .._host.run import Failed, run
 
 Object = dict[str, Any]
 Item = TypeVar("Item")

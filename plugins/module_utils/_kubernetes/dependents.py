@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import applyset
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.applyset import Key
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object, Resource
+from .._cluster.data_loss import Loss
+from . import applyset
+from . import client as kube
+from .applyset import Key
+from .client import Client, Object, Resource
 
 #: Kinds whose objects are created and deleted automatically in any namespace.
 _TRANSIENT = ("Endpoints", "Event", "Lease")

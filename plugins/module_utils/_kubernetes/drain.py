@@ -12,14 +12,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    MERGE,
-    Client,
-    Object,
-    not_ready_reason,
-)
+from .._host.run import Failed, run
+from .._host.wait import until
+from .client import MERGE, Client, Object, not_ready_reason
 
 #: Annotation that marks a node as cordoned by Holdfast; its value is the reason.
 DRAINED_ANNOTATION = "platform.holdfast/drained"

@@ -16,21 +16,17 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.snapshot import SNAPSHOT
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries, member, static
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore as kube_restore
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    Client,
-    Object,
-    parse_timestamp,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import api_unready_reason
+from .._etcd import restore
+from .._etcd.snapshot import SNAPSHOT
+from .._host import durable
+from .._host.journal import last_log_lines
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import binaries, member, static
+from . import client as kube
+from . import restore as kube_restore
+from .client import Client, Object, parse_timestamp
+from .guard import api_unready_reason
 
 HOME = Path("/var/lib/holdfast/kubernetes-drill")
 #: Ports on 127.0.0.1: etcd client, etcd peer and API server.

@@ -14,13 +14,13 @@ from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client as Etcd
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import encode_field
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import restore
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client
+from .._etcd.auth import range_end
+from .._etcd.client import Client as Etcd
+from .._etcd.client import encode_field
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import restore
+from .client import Client
 
 PREFIX = "/registry/secrets/"
 _STORED = re.compile(rb"k8s:enc:([a-z]+):v1:([^:]+):")

@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import guard
+from .._cluster import member
+from .._etcd import guard
 
 #: The CA bundle that nodes use to verify API servers.
 CA = "/etc/kubernetes/pki/ca.crt"

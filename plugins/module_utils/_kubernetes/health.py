@@ -13,13 +13,13 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import serving as kube_serving
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, Object
+from .._cluster import rest
+from .._host.run import Failed
+from .._host.wait import until
+from . import approve
+from . import client as kube
+from . import serving as kube_serving
+from .client import Client, Object
 
 #: Conditions under which a node cannot run pods normally (kubernetes.io, Node Status, "Conditions").
 _PRESSURES = ("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")

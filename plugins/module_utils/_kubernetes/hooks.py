@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import hooks as etcd
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import guard
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+from .._cluster.hooks import Hooks
+from .._etcd import hooks as etcd
+from .._status.report import Report
+from . import guard
 
 
 def report(options: Mapping[str, Any], service: str) -> Report:

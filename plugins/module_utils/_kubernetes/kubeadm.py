@@ -20,9 +20,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client
+from .._host import durable
+from .._host.run import CommandResult, Failed, run
+from .client import Client
 
 KUBERNETES = Path("/etc/kubernetes")
 PKI = KUBERNETES / "pki"

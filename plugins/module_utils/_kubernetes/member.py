@@ -12,24 +12,20 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.preflight import require
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import member
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import versions as etcd_versions
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client as Etcd
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import binaries, serving, static, trust
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import normalize_name
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    Client,
-    UnreachableError,
-    connect,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import Adapter
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import CA, Kubeadm
+from .._cluster import guard
+from .._cluster.preflight import require
+from .._etcd import member
+from .._etcd import versions as etcd_versions
+from .._etcd.client import Client as Etcd
+from .._etcd.lock import create_lock
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import binaries, serving, static, trust
+from . import kubeadm as kubernetes_kubeadm
+from .approve import normalize_name
+from .client import Client, UnreachableError, connect
+from .guard import Adapter
+from .kubeadm import CA, Kubeadm
 
 
 @dataclass(frozen=True)

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import ApiError, Client, Object
+from .._host.run import Failed
+from . import client as kube
+from .client import ApiError, Client, Object
 
 Taint = dict[str, str]
 

@@ -13,16 +13,16 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import restore
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import Client, Status, status_or_error
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import member as kube_member
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import static
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.guard import api_unready_reason
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import STOPPED
+from .._etcd import restore
+from .._etcd.client import Client, Status, status_or_error
+from .._host import durable
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import kubeadm as kubernetes_kubeadm
+from . import member as kube_member
+from . import static
+from .guard import api_unready_reason
+from .kubeadm import STOPPED
 
 ENCRYPTION = Path("/etc/holdfast/kubernetes/encryption.yaml")
 

@@ -13,12 +13,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import approve
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.approve import Requester
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import Client, map_concurrently
+from .._cluster import rest
+from .._host.run import Failed
+from .._host.wait import REAL, Clock
+from . import approve
+from .approve import Requester
+from .client import Client, map_concurrently
 
 #: The declared names and addresses of each node, installed on control plane nodes.
 DECLARED_NODES = Path("/etc/holdfast/kubernetes/nodes.json")

@@ -17,23 +17,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import host_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    Client,
-    Object,
-    UnreachableError,
-    not_ready_reason,
-    parse_timestamp,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import (
-    KUBERNETES,
-    MANIFESTS,
-    STOPPED,
-    Kubeadm,
-)
+from .._cluster import host_lock
+from .._host import durable
+from .._host.run import Failed, run
+from .._host.wait import until
+from .client import Client, Object, UnreachableError, not_ready_reason, parse_timestamp
+from .kubeadm import KUBERNETES, MANIFESTS, STOPPED, Kubeadm
 
 #: In update order: dependencies first.
 PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")

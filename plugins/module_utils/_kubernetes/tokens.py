@@ -17,9 +17,9 @@ import time
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import MERGE, Client
+from .._host.run import Failed, run
+from .._host.wait import REAL, Clock, until
+from .client import MERGE, Client
 
 PODS = Path("/var/lib/kubelet/pods")
 #: Seconds after which every application has reread its token.

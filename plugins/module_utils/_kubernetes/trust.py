@@ -14,16 +14,10 @@ import re
 from collections.abc import Iterable
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.kubeadm import (
-    ADMIN,
-    CA,
-    KUBELET,
-    KUBERNETES,
-    PKI,
-)
+from .._host import durable
+from .._host.run import Failed, run
+from .._host.wait import until
+from .kubeadm import ADMIN, CA, KUBELET, KUBERNETES, PKI
 
 #: One certificate signed by each CA on a control plane node; kubeadm renews all certificates together.
 LEAVES = {

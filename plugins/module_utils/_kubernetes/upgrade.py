@@ -13,22 +13,16 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Optional
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import versions as artifact
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member as cluster_member
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import drain, member, static
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import kubeadm as kubernetes_kubeadm
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import version as kube_version
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import (
-    Client,
-    Object,
-    UnreachableError,
-    connect,
-    not_ready_reason,
-)
+from .._artifact import versions as artifact
+from .._cluster import guard
+from .._cluster import member as cluster_member
+from .._cluster.lock import Lock
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import drain, member, static
+from . import kubeadm as kubernetes_kubeadm
+from . import version as kube_version
+from .client import Client, Object, UnreachableError, connect, not_ready_reason
 
 Guarded = Optional[tuple[guard.Adapter, Lock]]
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
+from .._host.version import parse
 
 #: How many minor versions a kubelet may lag behind an API server (kubernetes.io, Version Skew Policy, "kubelet").
 KUBELET_SKEW = 3

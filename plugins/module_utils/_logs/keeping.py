@@ -17,13 +17,9 @@ from datetime import date, datetime, timezone
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    Client,
-    read,
-    write_with_retry,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster.members import path
+from .._elasticsearch.client import Client, read, write_with_retry
+from .._host.run import Failed
 
 PREFIX = "holdfast-logs-"
 #: Prefix of the span indices and the other indices that Jaeger reads.

@@ -13,13 +13,9 @@ from datetime import datetime, timezone
 from typing import Any
 from urllib.parse import urlencode
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.search import (
-    format_record,
-    levels_from,
-    parse_since,
-)
+from .._cluster import rest
+from .._host.run import Failed
+from .search import format_record, levels_from, parse_since
 
 _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 

@@ -13,9 +13,9 @@ from http import HTTPStatus
 from typing import Any
 from urllib.parse import urlencode
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from .._cluster import rest
+from .._host.run import Failed
+from .._host.wait import REAL, Clock, until
 
 #: Seconds until the ring must show a dead member as UNHEALTHY. Loki's heartbeat timeout is one minute.
 HEARTBEAT = 90

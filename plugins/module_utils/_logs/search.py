@@ -11,9 +11,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timezone
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client, read
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.keeping import PREFIX, TRACES
+from .._elasticsearch.client import Client, read
+from .._host.run import Failed
+from .keeping import PREFIX, TRACES
 
 LEVELS = ("trace", "debug", "info", "warn", "error", "fatal")
 #: Common aliases of the log levels.

@@ -8,12 +8,8 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 
-from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import (
-    Client,
-    read,
-    write_with_retry,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._logs.keeping import Index
+from .._elasticsearch.client import Client, read, write_with_retry
+from .keeping import Index
 
 #: Index names per request. Elasticsearch accepts a request line of 4 KiB.
 _BATCH = 50

@@ -13,9 +13,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import repository, restic
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._backup import repository, restic
+from .._cluster.hooks import Services
+from .._host.run import Failed
 
 ARGUMENTS: dict[str, Any] = {
     "operation": {"type": "str", "choices": ["locate", "collect", "report"], "required": True},

@@ -10,9 +10,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import credentials
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._certificate import credentials
+from .._cluster.hooks import Services
+from .._host.run import Failed
 
 ARGUMENTS: dict[str, Any] = {
     "state": {"type": "str", "choices": ["present", "accepted", "refused"], "default": "present"},

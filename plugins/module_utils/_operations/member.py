@@ -12,19 +12,13 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle import store
-from ansible_collections.holdfast.platform.plugins.module_utils._bundle.plan import Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    guard,
-    guard_spec,
-    host_lock,
-    member,
-    refusals,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
+from .._bundle import store
+from .._bundle.plan import Refused
+from .._cluster import guard, guard_spec, host_lock, member, refusals
+from .._cluster.hooks import Services
+from .._host.journal import last_log_lines
+from .._host.run import Failed, run
+from .._host.wait import until
 
 ARGUMENTS: dict[str, Any] = {
     "service": {"type": "str", "required": True},

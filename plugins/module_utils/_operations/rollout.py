@@ -11,12 +11,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard, host_lock, member, unfinished
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._rollout import host, journal, switchover
-from ansible_collections.holdfast.platform.plugins.module_utils._status import members
+from .._cluster import guard, host_lock, member, unfinished
+from .._cluster.hooks import Services
+from .._host.run import Failed, run
+from .._host.wait import until
+from .._rollout import host, journal, switchover
+from .._status import members
 
 Params = Mapping[str, Any]
 Result = dict[str, Any]

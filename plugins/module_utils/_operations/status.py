@@ -11,10 +11,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rollout import journal
-from ansible_collections.holdfast.platform.plugins.module_utils._status import host, members
+from .._cluster.hooks import Services
+from .._host.run import Failed
+from .._rollout import journal
+from .._status import host, members
 
 ARGUMENTS: dict[str, Any] = {"members": members.OPTION, "timeout": {"type": "int", "default": 5}}
 

@@ -12,17 +12,11 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import (
-    guard,
-    guard_spec,
-    member,
-    refusals,
-    upgrade,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._host import packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._operations.member import predict
+from .._cluster import guard, guard_spec, member, refusals, upgrade
+from .._cluster.hooks import Services
+from .._host import packages
+from .._host.run import Failed
+from .member import predict
 
 ARGUMENTS: dict[str, Any] = {
     "service": {"type": "str", "required": True},

@@ -17,12 +17,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import preflight
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, recovery
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import normalize_locale
+from .._cluster import preflight
+from .._host import durable
+from .._host.as_owner import as_owner, remove
+from .._host.run import Failed, run
+from . import driver, recovery
+from .state import normalize_locale
 
 #: Debian's file that controls whether a server starts at boot (pg_createcluster(1)).
 START_CONF = "/etc/postgresql/{version}/{name}/start.conf"

@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
+from .._cluster.data_loss import Loss
 
 SCRIPT = "/usr/local/lib/holdfast/pgbackrest_postgresql.py"
 # Allows for the hourly check for overdue backups and for the duration of the backup.

@@ -14,11 +14,11 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import as_owner
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
+from .._host import as_owner
+from .._host.run import Failed, run
+from . import driver
+from . import pgbackrest_choice as choice
+from . import recovery as server
 
 UNIT = "holdfast-postgresql-drill"
 

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import missing_required_lib
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import FailedError, UnreachableError
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster.rest import FailedError, UnreachableError
+from .._host.run import Failed
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule

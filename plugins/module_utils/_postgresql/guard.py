@@ -13,15 +13,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Union
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    Client,
-    FailedError,
-    ResponseLostError,
-    UnavailableError,
-    UnreachableError,
-)
+from .._cluster.guard import TransientReason
+from .._host.run import Failed
+from .patroni_rest import Client, FailedError, ResponseLostError, UnavailableError, UnreachableError
 
 LEADERS = ("leader", "standby_leader")
 SYNCHRONOUS = ("sync_standby", "quorum_standby")

@@ -12,8 +12,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS, SYNCHRONOUS
+from . import guc
+from .guard import LEADERS, SYNCHRONOUS
 
 #: The maximum lag in bytes.
 MAX_LAG = 16 * 1024 * 1024

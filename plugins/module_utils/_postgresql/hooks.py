@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guard, login, patroni_rest, status
+from .._cluster.hooks import Hooks
+from . import guard, login, patroni_rest, status
 
 if TYPE_CHECKING:
-    from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Repository
+    from .._backup.repository import Repository
 
 
 def _repositories(service: str) -> list[Repository]:
-    from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import listing
+    from . import listing
 
     return listing.repositories(service)
 

@@ -14,8 +14,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import Desired, Server
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, grantee, ident, plain
+from .model import Desired, Server
+from .sql import Statement, grantee, ident, plain
 
 #: From this version, memberships track their grantor, and a superuser must name it to revoke another role's grant.
 GRANTED_BY_SINCE = 160000

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, recovery
+from .._host.as_owner import as_owner
+from .._host.run import run
+from . import driver, recovery
 
 HOME = Path("/var/lib/postgresql")
 SOCKETS = "/var/run/postgresql"

@@ -11,11 +11,11 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup.repository import Backup, Repository
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.pgbackrest_choice import SEGMENT_BYTES
+from .._backup.repository import Backup, Repository
+from .._host.run import Failed, run
+from . import pgbackrest_choice as choice
+from . import recovery
+from .pgbackrest_choice import SEGMENT_BYTES
 
 SETTINGS = Path("/etc/holdfast/postgresql/backup.json")
 SEGMENT = re.compile(r"/([0-9A-F]{24})-")

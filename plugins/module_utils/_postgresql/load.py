@@ -11,10 +11,10 @@ from contextlib import closing, contextmanager
 from itertools import groupby
 from typing import Any, Optional
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.driver import query, rows
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
+from .._host import ports
+from . import driver
+from .driver import query, rows
+from .model import (
     FLAGS,
     Acl,
     ActualDatabase,
@@ -27,7 +27,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
     SchemaObject,
     Server,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement
+from .sql import Statement
 
 #: Opens a connection to a database; None selects the database for cluster-wide statements.
 Connect = Callable[[Optional[str]], Any]

@@ -17,9 +17,9 @@ import socket
 import ssl
 import struct
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.scram import prepare
+from .._host.login import Login, Refused
+from .._host.run import Failed
+from .scram import prepare
 
 #: The message that requests TLS (Frontend/Backend Protocol, SSLRequest). A server that supports TLS responds with "S".
 SSL_REQUEST = struct.pack("!ii", 8, 80877103)

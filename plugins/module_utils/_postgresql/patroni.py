@@ -17,7 +17,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc
+from . import guc
 
 Config = dict[str, Any]
 Path = tuple[str, ...]

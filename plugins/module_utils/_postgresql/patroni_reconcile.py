@@ -9,15 +9,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import patroni
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni_rest import (
-    Client,
-    FailedError,
-    ResponseLostError,
-    UnavailableError,
-    UnreachableError,
-)
+from .._host.wait import REAL, Clock, until
+from . import patroni
+from .patroni_rest import Client, FailedError, ResponseLostError, UnavailableError, UnreachableError
 
 #: Seconds that a member has to apply a change, in addition to Patroni's loop_wait.
 GRACE = 10

@@ -7,15 +7,10 @@ from __future__ import annotations
 
 from http import HTTPStatus
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    FailedError,
-    ResponseLostError,
-    UnavailableError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster import rest
+from .._cluster.rest import FailedError, ResponseLostError, UnavailableError, UnreachableError
+from .._host.login import Login, Refused
+from .._host.run import Failed
 
 __all__ = ["Client", "FailedError", "ResponseLostError", "UnavailableError", "UnreachableError"]
 

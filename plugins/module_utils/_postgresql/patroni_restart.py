@@ -14,13 +14,13 @@ import functools
 from collections import Counter
 from collections.abc import Callable
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host import wait
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS, Adapter, Member, State
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.patroni import ORDERED, Restart
+from .._cluster import guard
+from .._cluster.lock import Lock
+from .._host import wait
+from .._host.run import Failed
+from . import guc
+from .guard import LEADERS, Adapter, Member, State
+from .patroni import ORDERED, Restart
 
 #: A standby needs two restarts when one limit is raised and another lowered, and a third when it had not replayed the
 #: primary's new limit yet.

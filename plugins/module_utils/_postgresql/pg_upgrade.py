@@ -14,10 +14,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc, recovery
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.installation import SOCKETS, Installation
+from .._host.as_owner import as_owner, make_directory, remove
+from .._host.run import Failed, run
+from . import guc, recovery
+from .installation import SOCKETS, Installation
 
 UNIT = "holdfast-postgresql-upgrade.service"
 OUTPUT = Path("/run/holdfast-postgresql-upgrade.log")

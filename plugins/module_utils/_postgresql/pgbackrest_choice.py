@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 SEGMENT_BYTES = 16 * 1024 * 1024
 #: A timestamp with a time zone: 2026-11-21 14:03:00+01:00, 2026-11-21T13:03:00.5Z

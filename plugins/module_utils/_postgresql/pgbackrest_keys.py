@@ -16,8 +16,8 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.host_lock import exclusive_lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed, run
+from .._cluster.host_lock import exclusive_lock
+from .._host.run import CommandResult, Failed, run
 
 CONFIGURATIONS = "/etc/pgbackrest/stores"
 #: The lock that the backup script holds while it runs.

@@ -12,7 +12,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Sequence
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, ident, literal, plain
+from .sql import Statement, ident, literal, plain
 
 DATABASE = "postgres"
 SCHEMA = "pgbouncer"

@@ -9,11 +9,11 @@ import contextlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, pool, scram
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import load as server
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import Desired
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import Statement, set_password
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import plan, validate
+from . import driver, pool, scram
+from . import load as server
+from .model import Desired
+from .sql import Statement, set_password
+from .state import plan, validate
 
 
 class Connector:

@@ -19,13 +19,13 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.driver import query
+from .._host.as_owner import as_owner, make_directory, remove
+from .._host.journal import last_log_lines
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import driver
+from . import pgbackrest_choice as choice
+from .driver import query
 
 #: Options of the modules that recover a server; documented in the fragment `postgresql_recovery`.
 OPTIONS: dict[str, dict[str, Any]] = {

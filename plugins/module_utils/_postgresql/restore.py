@@ -16,9 +16,9 @@ from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
+from .._host import durable
+from .._host.run import Failed
+from . import pgbackrest_choice as choice
 
 #: The phases of an operation, in order. From `committed` onward, rollback is impossible.
 FETCH, RECOVER, REACHED, COMMITTED, PROMOTED, STARTING, LEADING = PHASES = (

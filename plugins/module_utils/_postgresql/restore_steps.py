@@ -14,17 +14,17 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import host_lock, member
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd import client
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import create_lock, lock_client
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, guard, patroni_rest, scram
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import pgbackrest_choice as choice
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import recovery as server
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import restore as rules
+from .._cluster import host_lock, member
+from .._etcd import client
+from .._etcd.auth import range_end
+from .._etcd.lock import create_lock, lock_client
+from .._host.as_owner import as_owner, remove
+from .._host.journal import last_log_lines
+from .._host.run import Failed, run
+from . import driver, guard, patroni_rest, scram
+from . import pgbackrest_choice as choice
+from . import recovery as server
+from . import restore as rules
 
 RECORD = Path("/var/lib/holdfast/postgresql-restore/operation.json")
 

@@ -17,8 +17,8 @@ from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
+from .._cluster.drain import Drain, Poll
+from .._host.run import run
 
 SOCKETS = "/var/run/postgresql"
 SYSTEM_USER = "postgres"

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import PUBLIC
+from .model import PUBLIC
 
 
 @dataclass(frozen=True)

@@ -22,14 +22,9 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import datetime, timezone
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import guc, scram
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.inherited_grants import (
-    GRANTED_BY_SINCE,
-    Regranter,
-    regrant_memberships,
-    revoke_granted_by,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.model import (
+from . import guc, scram
+from .inherited_grants import GRANTED_BY_SINCE, Regranter, regrant_memberships, revoke_granted_by
+from .model import (
     FLAGS,
     MAINTAIN_SINCE,
     PRIVILEGES,
@@ -48,15 +43,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.mode
     Server,
     split_names,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql import (
-    Statement,
-    grantee,
-    ident,
-    literal,
-    plain,
-    privilege_list,
-    set_password,
-)
+from .sql import Statement, grantee, ident, literal, plain, privilege_list, set_password
 
 #: The GRANT keyword for a single object. All objects of a kind, and ALTER DEFAULT PRIVILEGES, take its plural.
 _KEYWORDS = {"tables": "TABLE", "sequences": "SEQUENCE", "functions": "ROUTINE"}

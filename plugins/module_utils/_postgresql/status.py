@@ -9,12 +9,8 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.rest import (
-    Client,
-    FailedError,
-    UnreachableError,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+from .._cluster.rest import Client, FailedError, UnreachableError
+from .._status.report import Report
 
 
 def build_report(own: Mapping[str, Any], cluster: Mapping[str, Any], limit: int) -> Report:

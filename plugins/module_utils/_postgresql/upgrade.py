@@ -13,8 +13,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import data_loss
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._cluster import data_loss
+from .._host.run import Failed
 
 _FROM_JOIN = ("join", "converge", "finish")
 _FROM_START = ("start", *_FROM_JOIN)

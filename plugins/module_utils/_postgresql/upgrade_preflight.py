@@ -10,20 +10,13 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import preflight
-from ansible_collections.holdfast.platform.plugins.module_utils._host import minimum_versions, packages
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
-    driver,
-    guard,
-    installation,
-    pg_upgrade,
-    recovery,
-    upgrade_rehearsal,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.installation import Installation
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.upgrade import Operation
+from .._cluster import preflight
+from .._host import minimum_versions, packages
+from .._host.as_owner import remove
+from .._host.run import run
+from . import driver, guard, installation, pg_upgrade, recovery, upgrade_rehearsal
+from .installation import Installation
+from .upgrade import Operation
 
 #: The first Patroni release that supports a major version (Patroni's release notes), if the role accepts older ones.
 PATRONI_MINIMUM = {18: "4.0.7"}

@@ -10,9 +10,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import run
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import installation, pg_upgrade
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.installation import Installation
+from .._host.run import run
+from . import installation, pg_upgrade
+from .installation import Installation
 
 _DUMP = ("--binary-upgrade", "--quote-all-identifiers", "--no-sync", "--lock-wait-timeout=60000")
 

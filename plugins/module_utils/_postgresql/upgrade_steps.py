@@ -13,27 +13,20 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member, unfinished
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.auth import range_end
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client import decode_field, encode_field
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.lock import lock_client
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, remove
-from ansible_collections.holdfast.platform.plugins.module_utils._host.journal import last_log_lines
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import (
-    backup,
-    driver,
-    installation,
-    pg_upgrade,
-    recovery,
-    restore_steps,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import upgrade as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.installation import Installation
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.pgbackrest_choice import parse_lsn
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.restore_steps import PATRONI
+from .._cluster import member, unfinished
+from .._etcd.auth import range_end
+from .._etcd.client import decode_field, encode_field
+from .._etcd.lock import lock_client
+from .._host import durable
+from .._host.as_owner import as_owner, remove
+from .._host.journal import last_log_lines
+from .._host.run import Failed, run
+from .._host.wait import until
+from . import backup, driver, installation, pg_upgrade, recovery, restore_steps
+from . import upgrade as rules
+from .installation import Installation
+from .pgbackrest_choice import parse_lsn
+from .restore_steps import PATRONI
 
 SERVICE = "postgresql"
 RECORD = Path("/var/lib/holdfast/postgresql-upgrade.json")

@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import driver, patroni_rest
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql import health as rules
-from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.guard import LEADERS
+from . import driver, patroni_rest
+from . import health as rules
+from .guard import LEADERS
 
 SETTINGS = "SELECT name, current_setting(name), unit FROM pg_settings WHERE name = ANY(%s)"
 #: The shared libraries that a database's functions use, excluding the server's built-in functions.

@@ -12,11 +12,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import rest
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.member import Ready, probe
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.replicas import Adapter
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
+from .._cluster import rest
+from .._cluster.hooks import Hooks
+from .._cluster.member import Ready, probe
+from .._cluster.replicas import Adapter
+from .._status.report import Report, down
 
 
 def create_adapter(options: Mapping[str, Any]) -> Adapter:

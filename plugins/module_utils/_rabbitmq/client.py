@@ -15,8 +15,8 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import members
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import Refused, Unreachable
+from .._cluster import members
+from .._cluster.members import Refused, Unreachable
 
 #: Connection options shared by the modules; documented in the doc fragment `rabbitmq`.
 ACCESS: dict[str, dict[str, Any]] = {**members.ACCESS, "nodes": {"type": "dict", "required": True}}

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import BULK_TIMEOUT, client
+from .._cluster.drain import Drain, Poll
+from .client import BULK_TIMEOUT, client
 
 
 def _watch(params: Mapping[str, Any], _timeout: int) -> Poll:

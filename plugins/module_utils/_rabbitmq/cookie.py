@@ -11,8 +11,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host import durable
+from .._host.run import Failed, run
 
 #: The configured cookie, which the server reads at startup.
 CONFIGURED_COOKIE = Path("/etc/holdfast/rabbitmq/home/.erlang.cookie")

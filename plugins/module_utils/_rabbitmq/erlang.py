@@ -9,7 +9,7 @@ import base64
 import json
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
+from .._host.run import Failed, run
 
 #: Debian's rabbitmqctl passes its arguments through a shell and prints the result as an Erlang term. Data is therefore
 #: Base64-encoded in both directions, and code must not contain a dollar sign, a backslash or a backtick.

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import Key, Objects, Password
+from .._host.run import Failed
+from . import model
+from .model import Key, Objects, Password
 
 #: Every export includes the default user, whose password is publicly known.
 SKIPPED_USERS = (*model.OWN_USERS, "guest")

@@ -14,11 +14,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.guard import TransientReason
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import client as rabbitmq
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import View
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.replicas import TARGET_REPLICAS
+from .._cluster.guard import TransientReason
+from .._host.run import Failed
+from . import client as rabbitmq
+from .client import View
+from .replicas import TARGET_REPLICAS
 
 #: RabbitMQ adds a node to the stream coordinator within 30 seconds after it joins.
 COORDINATOR = f"{rabbitmq.QUORUM_CRITICAL}: rabbit_stream_coordinator"

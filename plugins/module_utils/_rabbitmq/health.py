@@ -9,11 +9,11 @@ import time
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import path
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import Client, View, reachable_members
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import OWN_VHOST as VHOST
+from .._cluster.members import path
+from .._host.run import Failed
+from . import replicas
+from .client import Client, View, reachable_members
+from .model import OWN_VHOST as VHOST
 
 #: The feature flag that migrates the metadata store from Mnesia to Khepri. It is "stable" from 4.2 on.
 KHEPRI = "khepri_db"

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import guard, login, status, versions
+from .._cluster.hooks import Hooks
+from . import guard, login, status, versions
 
 HOOKS = Hooks(
     guards={"rabbitmq": guard.Adapter},

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
+from . import erlang
 
 DISK = "disk_free_limit.absolute"
 #: Takes precedence over the relative limit, which the role always sets.

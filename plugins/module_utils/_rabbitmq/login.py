@@ -14,8 +14,8 @@ import socket
 import ssl
 import struct
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.login import Login, Refused
+from .._host.run import Failed
 
 _CONNECTION, _START_OK, _TUNE, _CLOSE = 10, 11, 30, 50
 _FRAME_END = b"\xce"

@@ -14,19 +14,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import queue_usage, replicas
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import (
-    Client,
-    View,
-    get_views,
-    reachable_members,
-)
+from .._cluster.data_loss import Loss
+from .._host import durable
+from .._host.as_owner import as_owner
+from .._host.run import Failed, run
+from .._host.version import parse
+from .._host.wait import until
+from . import queue_usage, replicas
+from .client import Client, View, get_views, reachable_members
 
 #: Marker file: the server may start without data, and has not joined the cluster yet.
 FIRST_START = Path("/var/lib/holdfast/rabbitmq/first-start")

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple, Union
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.run import Failed
 
 Key = tuple[str, ...]
 Objects = dict[Key, dict[str, Any]]

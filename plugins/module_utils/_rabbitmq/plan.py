@@ -20,18 +20,14 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss, unconfirmed
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.members import REQUEST_TIMEOUT, Refused, path
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model, queue_usage, snapshot
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import (
-    BULK_TIMEOUT,
-    VHOST_DELETE_TIMEOUT,
-    Client,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import Key, Objects, describe
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import plan as core
+from .._cluster.data_loss import Loss, unconfirmed
+from .._cluster.members import REQUEST_TIMEOUT, Refused, path
+from .._host.run import Failed
+from .._reconcile import ledger
+from .._reconcile import plan as core
+from . import model, queue_usage, snapshot
+from .client import BULK_TIMEOUT, VHOST_DELETE_TIMEOUT, Client
+from .model import Key, Objects, describe
 
 #: The global parameter that records the objects that this site has declared.
 LEDGER = "holdfast-declared"

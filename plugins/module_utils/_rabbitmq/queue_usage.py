@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
+from .._host.run import Failed
+from . import erlang
 
 #: Virtual host and name.
 Queue = tuple[str, str]

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import erlang
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import BULK_TIMEOUT, Client
+from . import erlang
+from .client import BULK_TIMEOUT, Client
 
 #: Number of replicas that a queue needs to survive the loss of one.
 TARGET_REPLICAS = 3

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq import model, plan
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.model import Key
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile import ledger
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Claim
+from .._reconcile import ledger
+from .._reconcile.plan import Claim
+from . import model, plan
+from .model import Key
 
 
 @dataclass(frozen=True)

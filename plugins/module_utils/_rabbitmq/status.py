@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._rabbitmq.client import client
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report
+from .._status.report import Report
+from .client import client
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
+from .._host.version import parse
 
 Series = tuple[int, int]
 

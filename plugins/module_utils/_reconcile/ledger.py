@@ -10,8 +10,8 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Claim
+from .._host.run import Failed
+from .plan import Claim
 
 #: The fingerprints of each declared object. The last one is that of the body as the service stores it.
 Ledger = dict[tuple[str, ...], tuple[str, ...]]

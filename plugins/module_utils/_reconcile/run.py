@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import Any, TypeVar
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock
-from ansible_collections.holdfast.platform.plugins.module_utils._reconcile.plan import Change, Plan
+from .._host.run import Failed
+from .._host.wait import REAL, Clock
+from .plan import Change, Plan
 
 P = TypeVar("P", bound=Plan[Any])
 T = TypeVar("T")

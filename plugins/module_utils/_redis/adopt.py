@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import preflight
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed, run
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import data, snapshot, state
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_info
+from .._cluster import preflight
+from .._host.as_owner import as_owner
+from .._host.run import Failed, run
+from . import data, snapshot, state
+from .client import parse_info
 
 #: The Debian package's configuration. The managed server uses the same package with a different configuration.
 CONFIGURATION = Path("/etc/redis/redis.conf")

@@ -15,8 +15,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any, BinaryIO, Union
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Login, Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from .._host.login import Login, Refused
+from .._host.run import Failed
 
 Argument = Union[str, int]
 

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from datetime import datetime, timezone
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.drain import Drain, Poll
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, parse_fields
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import access_from_params
+from .._cluster.drain import Drain, Poll
+from .._host.run import Failed
+from .client import Access, parse_fields
+from .cluster import access_from_params
 
 #: Tolerance in seconds for clock skew, and for connection ages, which Redis reports as integers.
 TOLERANCE = 1

@@ -14,14 +14,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
-    Access,
-    Error,
-    parse_fields,
-    parse_info,
-    parse_pairs,
-)
+from .._host.run import Failed
+from .client import Access, Error, parse_fields, parse_info, parse_pairs
 
 #: Options of every module that connects to a cluster, documented in the `redis` doc fragment.
 OPTIONS: dict[str, Any] = {

@@ -10,11 +10,11 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_pairs, split_address
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView, Member
+from .._host.run import Failed
+from .._host.wait import until
+from . import cluster
+from .client import parse_pairs, split_address
+from .cluster import ClusterView, Member
 
 #: Milliseconds for which writes are paused during a switchover. They resume automatically if it fails.
 PAUSE_MS = 20000

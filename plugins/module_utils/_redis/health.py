@@ -8,10 +8,10 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, Error
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView
+from .._host.run import Failed
+from . import cluster
+from .client import Access, Error
+from .cluster import ClusterView
 
 #: TTL of the probe key, in seconds.
 PROBE_TTL = 60

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Hooks
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import client, guard, shards_guard, status
+from .._cluster.hooks import Hooks
+from . import client, guard, shards_guard, status
 
 HOOKS = Hooks(
     guards={"redis": guard.Adapter, "redis_shards": shards_guard.Adapter},

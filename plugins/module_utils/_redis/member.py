@@ -17,20 +17,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory
-from ansible_collections.holdfast.platform.plugins.module_utils._host.login import Refused
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
-    Access,
-    Client,
-    Unreachable,
-    parse_info,
-    split_address,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView
+from .._host import durable
+from .._host.as_owner import as_owner, make_directory
+from .._host.login import Refused
+from .._host.run import Failed
+from .._host.wait import until
+from . import cluster, data
+from .client import Access, Client, Unreachable, parse_info, split_address
+from .cluster import ClusterView
 
 MEMBER = "member"  # has data, which determines its role
 JOINABLE = "joinable"  # has no data, and there is a live primary

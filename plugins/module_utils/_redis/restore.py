@@ -19,13 +19,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.as_owner import as_owner, make_directory
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, data, shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import Access, parse_info, split_address
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.cluster import ClusterView
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.snapshot import coverage_problem
+from .._host.as_owner import as_owner, make_directory
+from .._host.run import Failed
+from .._host.wait import until
+from . import cluster, data, shards
+from .client import Access, parse_info, split_address
+from .cluster import ClusterView
+from .snapshot import coverage_problem
 
 NODES = "nodes.conf"
 #: Seconds for a Sentinel to rediscover the cluster. It finds other Sentinels every 2 s, and replicas every 10 s.

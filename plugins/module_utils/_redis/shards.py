@@ -15,16 +15,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
-    Access,
-    Argument,
-    Client,
-    Error,
-    parse_info,
-    split_address,
-)
+from .._host.run import Failed
+from . import cluster
+from .client import Access, Argument, Client, Error, parse_info, split_address
 
 SLOTS = 16384
 #: With fewer primaries, losing one also loses the majority (cluster specification, Failure detection).

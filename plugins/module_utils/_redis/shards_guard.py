@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import until
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster, shards
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.shards import ClusterView, Node
+from .._host.run import Failed
+from .._host.wait import until
+from . import cluster, shards
+from .shards import ClusterView, Node
 
 #: Switchover timeout in seconds. Writes to the shard pause for at most 5 s, then resume automatically.
 SWITCHOVER_TIMEOUT = 15

@@ -14,17 +14,11 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
-    Argument,
-    Client,
-    Error,
-    parse_pairs,
-    split_address,
-)
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.member import Monitor, read_sentinel_credentials
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.users import Plan
+from .._host.run import Failed
+from . import cluster
+from .client import Argument, Client, Error, parse_pairs, split_address
+from .member import Monitor, read_sentinel_credentials
+from .users import Plan
 
 #: Size units, as defined in redis.conf.
 UNITS = {"b": 1, "k": 1000, "kb": 1024, "m": 1000**2, "mb": 1024**2, "g": 1000**3, "gb": 1024**3}

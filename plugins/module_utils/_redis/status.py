@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._redis import cluster
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import parse_fields, parse_info
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
+from .._status.report import Report, down
+from . import cluster
+from .client import parse_fields, parse_info
 
 
 def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool) -> Report:

@@ -14,13 +14,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._redis.client import (
-    Argument,
-    Client,
-    Error,
-    parse_pairs,
-)
+from .._host.run import Failed
+from .client import Argument, Client, Error, parse_pairs
 
 SCRATCH = "holdfast-scratch"
 #: Always disabled, so every client must send a user name.

@@ -10,11 +10,11 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from .._cluster import guard
+from .._cluster.hooks import Services
+from .._cluster.lock import Lock
+from .._host.run import Failed
+from .._host.wait import REAL, Clock, until
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from .._host import durable
 
 DIRECTORY = Path("/var/lib/holdfast/rollout")
 

@@ -9,10 +9,10 @@ from collections.abc import Sequence
 from contextlib import AbstractContextManager, nullcontext
 from typing import Protocol, runtime_checkable
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.lock import Lock
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import REAL, Clock, until
+from .._cluster import guard
+from .._cluster.lock import Lock
+from .._host.run import Failed
+from .._host.wait import REAL, Clock, until
 
 
 @runtime_checkable

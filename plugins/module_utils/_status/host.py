@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._certificate import expiry
+from .._certificate import expiry
 
 _SAMPLE = re.compile(r"^holdfast_backup_(\w+)\{(.*)\} ([\d.]+)$", re.MULTILINE)
 

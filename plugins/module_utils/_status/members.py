@@ -11,9 +11,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster import guard_spec, member
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.hooks import Services
-from ansible_collections.holdfast.platform.plugins.module_utils._status.report import Report, down
+from .._cluster import guard_spec, member
+from .._cluster.hooks import Services
+from .report import Report, down
 
 #: The members of a host, as the action plugins describe them to their modules.
 OPTION: dict[str, Any] = {

@@ -18,16 +18,10 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.version import parse
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import LOCK_KEYS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    Problem,
-    nearest,
-    read,
-    schema_problems,
-)
+from ...module_utils._host.version import parse
+from .._compat.deprecated_names import LOCK_KEYS
+from .._compat.keys import rename_keys
+from .._site.problems import InvalidError, Problem, nearest, read, schema_problems
 
 COLLECTION = Path(__file__).resolve().parents[3]
 LOCK = COLLECTION / "artifacts.lock.yml"

@@ -26,11 +26,11 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, release
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import ARCHITECTURES, Artifact, Image
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from ...module_utils._artifact import elf
+from ...module_utils._host.run import Failed
+from .._site.problems import InvalidError, Problem
+from . import archives, release
+from .lock import ARCHITECTURES, Artifact, Image
 
 RECORD = "record.json"
 WORK = ".work"

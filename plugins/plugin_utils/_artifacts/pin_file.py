@@ -15,14 +15,8 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    Loader,
-    Problem,
-    bytes_of,
-    decoded,
-)
+from ...module_utils._host import durable
+from .._site.problems import InvalidError, Loader, Problem, bytes_of, decoded
 
 Pins = Mapping[str, Mapping[str, str]]
 NEW_FILE = """\

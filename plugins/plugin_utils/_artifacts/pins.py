@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import registry, release
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Artifact
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from ...module_utils._host.run import Failed
+from .._site.problems import InvalidError, Problem
+from . import registry, release
+from .lock import Artifact
 
 
 def find_new(artifacts: Sequence[Artifact], architectures: Sequence[str]) -> dict[str, dict[str, str]]:

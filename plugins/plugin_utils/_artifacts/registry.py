@@ -11,8 +11,8 @@ import urllib.request
 from typing import Any
 from urllib.parse import urlencode
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import web
+from ...module_utils._host.run import Failed
+from . import web
 
 #: With the index types, a registry returns the manifest that covers all architectures.
 ACCEPT = ", ".join(

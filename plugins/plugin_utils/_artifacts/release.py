@@ -12,9 +12,9 @@ import zipfile
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, web
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Artifact, file_name
+from ...module_utils._host.run import Failed
+from . import archives, web
+from .lock import Artifact, file_name
 
 
 @dataclass(frozen=True)

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts.lock import Chooser
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from .._site.inventory import Inventory
+from .._site.problems import InvalidError, Problem
+from .lock import Chooser
 
 
 def chooser(variables: Mapping[str, Any] | None, templar: Any, *, all_hosts: bool = False) -> Chooser:

@@ -14,10 +14,10 @@ from typing import Any, ClassVar
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock as artifact_lock
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror as artifacts_mirror
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import site_versions
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from .._site.problems import InvalidError
+from . import lock as artifact_lock
+from . import mirror as artifacts_mirror
+from . import site_versions
 
 ARGUMENTS: Mapping[str, Any] = {
     "names": {"type": "list", "elements": "str", "required": True},

@@ -11,7 +11,7 @@ import urllib.request
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ...module_utils._host.run import Failed
 
 TIMEOUT = 60
 """Read timeout in seconds."""

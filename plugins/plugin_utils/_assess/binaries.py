@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Sequence
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock, mirror
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.findings import Row
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from ...module_utils._artifact import elf
+from ...module_utils._host.run import Failed
+from .._artifacts import lock, mirror
+from .._services.catalogue import Service
+from .._site.problems import InvalidError, Problem
+from .findings import Row
 
 
 def mismatched(services: Sequence[Service], directory: str, load: Callable[[], lock.Lock]) -> list[Row]:

@@ -12,11 +12,11 @@ from functools import partial
 from ipaddress import ip_network
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import bundle_request, role_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import distributions, flows
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
+from .._services import bundle_request, role_variables
+from .._services.catalogue import Catalogue, Service
+from .._site import distributions, flows
+from .._site.inputs import to_bool
+from .._site.inventory import Inventory
 
 
 @dataclass(frozen=True)

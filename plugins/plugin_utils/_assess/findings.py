@@ -11,9 +11,9 @@ from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_network
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._assess.data import MAX_FILES
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.desired_state import DesiredState
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import distributions
+from ...module_utils._assess.data import MAX_FILES
+from .._site import distributions
+from .desired_state import DesiredState
 
 #: The effects of a deployment, most severe first.
 EFFECTS = ("lost", "in the way", "closed", "replaced", "new", "the host")

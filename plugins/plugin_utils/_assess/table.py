@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._assess.findings import EFFECTS, Row
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
+from .._runs.columns import aligned
+from .findings import EFFECTS, Row
 
 HEAD = ("effect", "hosts", "finding and remedy")
 #: Maximum number of host names shown next to a finding. Longer lists go on a line below it.

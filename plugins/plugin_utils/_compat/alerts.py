@@ -12,7 +12,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import ALERTS
+from .deprecated_names import ALERTS
 
 #: An Alertmanager or PromQL matcher, but no URL parameter. In YAML or JSON text, quotes may be escaped or doubled.
 _MATCHER = re.compile(

@@ -8,13 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.alerts import successors
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import (
-    DRAIN_MODULES,
-    DRAIN_UNUSED,
-    OPTIONS,
-    VALUES,
-)
+from .alerts import successors
+from .deprecated_names import DRAIN_MODULES, DRAIN_UNUSED, OPTIONS, VALUES
 
 
 def rename_keys(data: Any, renames: Mapping[str, str]) -> Any:

@@ -9,8 +9,8 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.names import target
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from .._monitoring.names import target
+from .._site.problems import InvalidError, Problem
 
 
 def files(documents: Iterable[Mapping[str, Any]], directory: str, datasource: str) -> dict[str, str]:

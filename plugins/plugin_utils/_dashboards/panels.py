@@ -8,14 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DASHBOARD_KEYS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    read,
-    schema_problems,
-)
+from .._compat.deprecated_names import DASHBOARD_KEYS
+from .._compat.keys import rename_keys
+from .._services.catalogue import Service
+from .._site.problems import InvalidError, read, schema_problems
 
 #: Dashboard files, next to the descriptor.
 FILES = ("meta/dashboard.yml", "meta/dashboard.yaml")

@@ -13,16 +13,12 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks as site_networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    Problem,
-)
+from .._services import catalogue as services_catalogue
+from .._services.catalogue import Catalogue
+from .._site import networks as site_networks
+from .._site.inputs import listed
+from .._site.inventory import Inventory
+from .._site.problems import InvalidError, InvalidValueError, Problem
 
 
 @dataclass(frozen=True)

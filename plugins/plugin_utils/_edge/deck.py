@@ -14,9 +14,9 @@ import uuid
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._kong.planner import KINDS, PARENTS, flatten
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import redaction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, nearest
+from ...module_utils._kong.planner import KINDS, PARENTS, flatten
+from .._site.problems import InvalidError, Problem, nearest
+from . import redaction
 
 Entities = dict[str, list[dict[str, Any]]]
 

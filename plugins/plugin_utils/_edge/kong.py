@@ -16,12 +16,12 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import backends, redaction
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.redaction import Hidden
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import users
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, schema_problems
+from .._secrets import users
+from .._secrets.model import Secret
+from .._site.problems import InvalidError, schema_problems
+from . import backends, redaction
+from .backends import SiteContext
+from .redaction import Hidden
 
 #: The interval and the timeout of active health checks, in seconds.
 INTERVAL, TIMEOUT = 2, 2

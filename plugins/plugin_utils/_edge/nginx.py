@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import invalid_value
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import boolean_hint
+from .._site.problems import boolean_hint
+from .backends import invalid_value
 
 #: Headers by their lower-case name: the name as written, and the value in nginx syntax.
 Headers = dict[str, tuple[str, str]]

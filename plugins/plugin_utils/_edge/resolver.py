@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from ipaddress import ip_address
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import is_address
+from .._site.host_names import is_address
 
 
 @dataclass(frozen=True)

@@ -9,17 +9,13 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import backends as behind
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge import nginx
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import SiteContext, invalid_value
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.resolver import Resolver, dns_name
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    schema_problems,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.quantities import converted
+from .._site.inputs import coerce
+from .._site.problems import InvalidError, InvalidValueError, schema_problems
+from .._site.quantities import converted
+from . import backends as behind
+from . import nginx
+from .backends import SiteContext, invalid_value
+from .resolver import Resolver, dns_name
 
 VARIABLE = "nginx_sites"
 #: Headers sent to backends. With `traceparent`, backends that support tracing use the request ID as the trace ID.

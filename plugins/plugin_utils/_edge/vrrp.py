@@ -10,11 +10,11 @@ from collections.abc import Mapping, Sequence
 from ipaddress import IPv4Interface
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._edge.backends import invalid_value
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, nearest
+from .._services.catalogue import Catalogue
+from .._site.inputs import coerce
+from .._site.inventory import Inventory
+from .._site.problems import InvalidValueError, nearest
+from .backends import invalid_value
 
 #: The instance that `keepalived_address` declares.
 MAIN = "shared"

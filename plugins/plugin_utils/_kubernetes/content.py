@@ -13,12 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    Problem,
-    nearest,
-    schema_problems,
-)
+from .._site.problems import InvalidError, Problem, nearest, schema_problems
 
 Object = dict[str, Any]
 

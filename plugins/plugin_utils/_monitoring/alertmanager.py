@@ -13,7 +13,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem, nearest
+from .._site.problems import Problem, nearest
 
 _DEFINED = re.compile(r"""{{-?\s*(?:define|block)\s+["`]([^"`]+)["`]""")
 _USED = re.compile(r"""{{-?\s*template\s+["`]([^"`]+)["`]""")

@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from .._site.problems import InvalidError, Problem
 
 #: The settings that precede the first section.
 GLOBAL = ("app_mode", "force_migration", "instance_name")

@@ -11,9 +11,9 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._monitoring.names import target
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.metrics import Group, group_lists
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
+from .._services.metrics import Group, group_lists
+from .._site import documents
+from .names import target
 
 #: The page that the `runbook_url` of the collection's rules points to.
 RUNBOOK = "https://example.org/holdfast/platform/docs/operations/alerts.md"

@@ -29,7 +29,7 @@ from cryptography.hazmat.primitives.serialization import (
 )
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import full_name, is_address
+from .._site.host_names import full_name, is_address
 
 YEAR = timedelta(days=365)
 ROOT_LIFETIME = 10 * YEAR

@@ -10,14 +10,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
-    USAGES,
-    CertificateSpec,
-    PkiError,
-    host_names,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import is_address
+from .._site.duration import parse_duration
+from .._site.host_names import is_address
+from .authority import USAGES, CertificateSpec, PkiError, host_names
 
 # The name is used as a file name; `ca.crt` is reserved for the trusted roots.
 NAME = re.compile(r"[a-z][a-z0-9_-]*")

@@ -9,15 +9,8 @@ from collections.abc import Mapping, MutableMapping
 from dataclasses import astuple, replace
 from datetime import datetime
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import (
-    Authority,
-    Pair,
-    PkiError,
-    check_authority,
-    make_intermediate,
-    make_root,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret, split_path, stamp
+from .._secrets.model import Policy, Secret, split_path, stamp
+from .authority import Authority, Pair, PkiError, check_authority, make_intermediate, make_root
 
 OWNER = "pki"
 ROOT = ("root_certificate", "root_key")

@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import Users
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool
+from .._secrets import rotation
+from .._secrets.model import SecretsError
+from .._secrets.users import Users
+from .._site.inputs import to_bool
 
 #: Keys that apply to the login users. All other keys apply to the role that they act as.
 USER_KEYS = ("connection_limit", "settings", "valid_until")

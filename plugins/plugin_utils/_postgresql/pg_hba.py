@@ -10,9 +10,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
+from .._runs.columns import aligned
+from .._site import networks
+from .._site.problems import InvalidValueError
 
 _KEYS = ("type", "database", "user", "sources", "method", "options")
 #: Allowed methods by connection type. Unencrypted connections can only be rejected, and `trust` is never allowed.

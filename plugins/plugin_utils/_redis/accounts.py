@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.users import Users
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import words
+from .._secrets.users import Users
+from .._site.inputs import words
 
 COMMANDS = ("+@all", "-@admin", "-@dangerous", "+info", "+role")
 #: Commands that key patterns do not limit: functions run with their callers' permissions; the rest see all key names.

@@ -10,10 +10,10 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns, human
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import nearest
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary import Survey, member_state
+from .._runs import columns, human
+from .._services.catalogue import Service
+from .._site.problems import nearest
+from .._status.summary import Survey, member_state
 
 #: Seconds during which an interrupted operation is resumed. A later run is assumed to be a new operation.
 RESUMABLE = 24 * 3600

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._rollout.plan import SERVING, Refused, Site
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import nearest
-from ansible_collections.holdfast.platform.plugins.plugin_utils._status.summary import member_state
+from .._services.catalogue import Service
+from .._site.problems import nearest
+from .._status.summary import member_state
+from .plan import SERVING, Refused, Site
 
 
 def plan(service: Service, target: str, site: Site) -> dict[str, Any]:

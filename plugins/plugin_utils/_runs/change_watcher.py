@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
+# Not relative: Ansible loads a copy of this file from outside the collection.
 from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
 
 

@@ -11,8 +11,8 @@ from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import ports
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import deadline
+from ...module_utils._host import ports
+from . import deadline
 
 
 def _is_reachable(action: Any) -> bool:

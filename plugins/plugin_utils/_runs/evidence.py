@@ -23,7 +23,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.columns import aligned
+from .columns import aligned
 
 try:
     from ansible.module_utils.secrets import mask_secrets

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.evidence import EvidenceError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import beside_site
+from .._secrets.store import beside_site
+from .evidence import EvidenceError
 
 
 def path(variables: Mapping[str, Any], templar: Any) -> Path:

@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from ...module_utils._host import durable
 
 
 def deliver(result: Mapping[str, Any], variables: Mapping[str, Any], templar: Any) -> dict[str, Any]:

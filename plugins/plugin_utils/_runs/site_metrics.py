@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import METRICS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs.evidence import Record
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotation import next_rotation
+from .._compat.deprecated_names import METRICS
+from .._secrets.model import Secret
+from .._secrets.rotation import next_rotation
+from .evidence import Record
 
 HELP = {
     "holdfast_secret_created_seconds": "Creation time of a secret's value.",

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ansible.plugins import loader
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import result_cache
+from . import result_cache
 
 PLUGINS = Path(__file__).resolve().parents[2]
 

@@ -12,15 +12,11 @@ from typing import Any, ClassVar
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority import PkiError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, Store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    declared_policies,
-    open_store,
-    site_secrets,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError
+from .._pki import site_ca
+from .._pki.authority import PkiError
+from .._site.problems import InvalidError
+from .model import Secret, SecretsError, Store
+from .store import declared_policies, open_store, site_secrets
 
 
 class SecretsAction(ActionBase):  # type: ignore[misc]

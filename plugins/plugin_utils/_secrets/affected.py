@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import site_ca
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import split_path
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import backup
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+from .._pki import site_ca
+from .._services import backup
+from .._services.catalogue import Service
+from .model import split_path
 
 #: This role's files can contain any secret.
 _CREDENTIALS_ROLE = "credentials"

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import split_path
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+from .._services.catalogue import Service
+from .model import split_path
 
 #: Anyone with the key can use the host's certificate until it expires. Only a new CA invalidates it.
 _CA = "pki/ca"

@@ -21,15 +21,9 @@ from typing import Any
 import yaml
 from cryptography import x509
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    ssh_public_key,
-    stamp,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits, problems
+from .._pki import authority
+from .._site import limits, problems
+from .model import Policy, Secret, SecretsError, ssh_public_key, stamp
 
 # A NAME=value line, as shells and container engines parse it: unquoted, or quoted and possibly multiline.
 # https://docs.docker.com/compose/how-tos/environment-variables/variable-interpolation/#env-file-syntax

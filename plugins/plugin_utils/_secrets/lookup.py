@@ -8,14 +8,9 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any, ClassVar
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, Store
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import (
-    open_store,
-    read_secret,
-    read_value,
-    site_secrets,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.lookup import SiteLookup
+from .._services.lookup import SiteLookup
+from .model import Secret, SecretsError, Store
+from .store import open_store, read_secret, read_value, site_secrets
 
 
 class SecretsLookup(SiteLookup):

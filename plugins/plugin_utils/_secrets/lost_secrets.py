@@ -20,8 +20,8 @@ from ansible.plugins.loader import connection_loader
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 
-from ansible_collections.holdfast.platform.plugins.module_utils._cluster.data_loss import Loss
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
+from ...module_utils._cluster.data_loss import Loss
+from .._runs import ansible_internals
 
 #: Prints world-readable data from a host: its service directories and trusted roots.
 QUERY_COMMAND = (

@@ -24,8 +24,8 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
+from .._pki import authority
+from .._site.duration import parse_duration
 
 # Owners and names are used in file names, key-value server paths and messages.
 NAME = re.compile(r"[a-z][a-z0-9_]{0,62}")

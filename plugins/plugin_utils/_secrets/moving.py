@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError, Store, stamp
+from .model import Secret, SecretsError, Store, stamp
 
 Content = Mapping[str, Mapping[str, Secret]]
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError, Store
+from .model import SecretsError, Store
 
 NAME = "backup"
 

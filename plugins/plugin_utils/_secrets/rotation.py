@@ -29,14 +29,8 @@ from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    SLOTS,
-    Journal,
-    Secret,
-    SecretsError,
-    stamp,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
+from .._site.duration import parse_duration
+from .model import SLOTS, Journal, Secret, SecretsError, stamp
 
 #: In order. `closed` is not a phase, because a closed secret has no journal.
 PHASES = ("prepared", "added", "verified", "switched", "drained", "retired")

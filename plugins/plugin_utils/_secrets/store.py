@@ -16,20 +16,12 @@ from ansible.inventory.group import Group
 from ansible.plugins.vars.host_group_vars import VarsModule
 from ansible.template import Templar
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    Store,
-    check_name,
-    placeholder,
-    split_path,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import SecretPolicy, load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import format_duration
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
+from .._runs import ansible_internals
+from .._services.catalogue import SecretPolicy, load
+from .._site.duration import format_duration
+from .._site.facts import reject_overriding_facts
+from .model import Policy, Secret, SecretsError, Store, check_name, placeholder, split_path
+from .vault_files import Passwords, VaultFiles
 
 #: The backends, by the value of the variable `secrets_backend`.
 #: Returns the site's own declarations. Only a missing secret needs them, for its placeholder or its error.
@@ -53,7 +45,7 @@ def open_backend(backend: str, variables: Mapping[str, Any], templar: Any, loade
         raise SecretsError(f"secrets_backend: is {backend!r}, but must be one of {', '.join(BACKENDS)}")
     if backend == "kv":
         # Imported lazily, because it takes 0.3 s to load.
-        from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import vault_kv  # noqa: PLC0415
+        from . import vault_kv  # noqa: PLC0415
 
         site = str(templar.template(variables.get("site_name")) or "site")
         return vault_kv.VaultKV(vault_kv.Settings.of(plain(templar.template(variables.get("secrets_kv"))), site))

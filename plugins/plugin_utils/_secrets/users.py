@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Secret, SecretsError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import to_bool, words
+from .._services.catalogue import Service
+from .._site.inputs import to_bool, words
+from . import rotation
+from .model import Secret, SecretsError
 
 #: The keys that select a user's credentials. All other keys are attributes of its accounts.
 LOGIN_KEYS = ("secret", "certificate", "own")

@@ -27,13 +27,8 @@ from ansible.parsing.vault import (
     parse_vaulttext_envelope,
 )
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    NAME,
-    Secret,
-    SecretsError,
-    check_name,
-)
+from .._runs import ansible_internals
+from .model import NAME, Secret, SecretsError, check_name
 
 # Seconds to wait for another writer. A transaction takes a few milliseconds.
 LOCK_WAIT = 10.0

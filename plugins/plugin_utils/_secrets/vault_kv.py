@@ -23,13 +23,7 @@ import yaml
 from ansible import constants as C
 from cryptography.fernet import Fernet, InvalidToken
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    NAME,
-    ConflictError,
-    Secret,
-    SecretsError,
-    check_name,
-)
+from .model import NAME, ConflictError, Secret, SecretsError, check_name
 
 try:
     import hvac

@@ -10,17 +10,10 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import rotation
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Policy,
-    Secret,
-    SecretsError,
-    Store,
-    placeholder,
-    ssh_public_key,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.store import declared_policy
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue
+from .._secrets import rotation
+from .._secrets.model import Policy, Secret, SecretsError, Store, placeholder, ssh_public_key
+from .._secrets.store import declared_policy
+from .catalogue import Catalogue
 
 STORE = "backup_store"
 #: The secret that a service uses to log in to the backup stores.

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns, human
+from .._runs import columns, human
 
 Entry = Mapping[str, Any]
 

@@ -25,16 +25,10 @@ from typing import Any
 from ansible import constants
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DESCRIPTOR_KEYS
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import rename_keys
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.duration import parse_duration
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    Problem,
-    nearest,
-    read,
-    schema_problems,
-)
+from .._compat.deprecated_names import DESCRIPTOR_KEYS
+from .._compat.keys import rename_keys
+from .._site.duration import parse_duration
+from .._site.problems import InvalidError, Problem, nearest, read, schema_problems
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 COLLECTION = "holdfast.platform"

@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns
+from .._runs import columns
 
 
 def example(template: Sequence[str], info: Mapping[str, Any]) -> str | None:

@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import current_guard
+from .._compat.keys import current_guard
 
 Item = TypeVar("Item")
 

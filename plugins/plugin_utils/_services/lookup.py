@@ -12,13 +12,9 @@ from typing import Any, ClassVar
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    Problem,
-)
+from .._site.inventory import Inventory
+from .._site.problems import InvalidError, InvalidValueError, Problem
+from .catalogue import Catalogue, Service, load
 
 
 class SiteLookup(LookupBase):  # type: ignore[misc]

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qs
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import documents
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from .._site import documents
+from .._site.problems import InvalidError, Problem
+from .catalogue import Catalogue, Service
 
 Group = Mapping[str, Any]
 

@@ -10,9 +10,9 @@ from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import role_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, CatalogueError
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem, nearest
+from .._site.problems import Problem, nearest
+from . import role_variables
+from .catalogue import Catalogue, CatalogueError
 
 #: Ansible's special tags, and the operations that accept any task tag.
 SPECIAL_TAGS, ANY_TAG_OPERATIONS = (

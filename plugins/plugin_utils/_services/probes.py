@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
+from .catalogue import Catalogue, Service
 
 Host = Mapping[str, str]
 

@@ -9,7 +9,7 @@ from collections.abc import Container, Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+from .catalogue import Service
 
 
 def defines(service: Service, name: str) -> bool:

@@ -13,14 +13,8 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    Loader,
-    Problem,
-    text_of,
-    yaml_problem,
-)
+from . import limits
+from .problems import InvalidError, Loader, Problem, text_of, yaml_problem
 
 
 class _Loader(Loader):

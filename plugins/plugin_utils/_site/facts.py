@@ -17,7 +17,7 @@ from typing import Any
 from ansible import constants as C
 from ansible.errors import AnsibleError
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
+from .._services.catalogue import load
 
 #: The name prefixes of settings that do not belong to a service.
 SETTING_PREFIXES = (

@@ -8,14 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import (
-    Catalogue,
-    CatalogueError,
-    Service,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import Problem
+from .._services.catalogue import Catalogue, CatalogueError, Service
+from . import networks
+from .inventory import Inventory
+from .problems import Problem
 
 Overrides = Mapping[str, Mapping[str, int]]
 

@@ -20,8 +20,8 @@ from typing import Any
 import yaml
 from ansible import constants
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import inputs
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.templates import UNSAFE_HINT
+from . import inputs
+from .templates import UNSAFE_HINT
 
 #: Top-level keys that identify another application's file, with advice on where that file belongs.
 _FOREIGN = {

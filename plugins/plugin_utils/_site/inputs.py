@@ -23,23 +23,11 @@ import yaml
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.template import trust_as_template
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import DATA_LOSS_VARIABLE
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import (
-    distributions,
-    networks,
-    quantities,
-    templates,
-)
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    Problem,
-    boolean_hint,
-    nearest,
-    read,
-)
+from .._compat.deprecated_names import DATA_LOSS_VARIABLE
+from .._runs import ansible_internals
+from .._services.catalogue import load
+from . import distributions, networks, quantities, templates
+from .problems import InvalidError, InvalidValueError, Problem, boolean_hint, nearest, read
 
 Option = Mapping[str, Any]
 

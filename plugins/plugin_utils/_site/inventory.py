@@ -18,19 +18,13 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service, load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.facts import reject_overriding_facts
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.host_names import full_name, is_address
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce, listed
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    Problem,
-    boolean_hint,
-    nearest,
-)
+from .._runs import ansible_internals
+from .._services.catalogue import Catalogue, Service, load
+from . import networks
+from .facts import reject_overriding_facts
+from .host_names import full_name, is_address
+from .inputs import coerce, listed
+from .problems import InvalidError, InvalidValueError, Problem, boolean_hint, nearest
 
 #: The default pod network, which is the range in flannel's documentation.
 POD_NETWORK = "10.244.0.0/16"

@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem
+from .problems import InvalidError, Problem
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 

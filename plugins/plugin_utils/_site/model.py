@@ -18,16 +18,10 @@ from dataclasses import dataclass, field, replace
 from ipaddress import AddressValueError, IPv4Address, IPv4Network, IPv6Network
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Catalogue, Service
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import networks
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    InvalidValueError,
-    Problem,
-    nearest,
-    schema_problems,
-)
+from .._services.catalogue import Catalogue, Service
+from . import networks
+from .inputs import coerce_variables
+from .problems import InvalidError, InvalidValueError, Problem, nearest, schema_problems
 
 # Variables that the model sets for each host. They cannot be set as host or pool variables.
 RESERVED_VARIABLES = frozenset({"address", "zone", "tier", "pool"})

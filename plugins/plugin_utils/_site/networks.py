@@ -10,7 +10,7 @@ from typing import Any
 
 import netaddr  # type: ignore[import-untyped]
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError
+from .problems import InvalidValueError
 
 
 def parse(value: Any, key: str, *, strict: bool = True) -> list[str]:

@@ -21,7 +21,7 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import limits
+from . import limits
 
 SCHEMAS = Path(__file__).parent / "schemas"
 

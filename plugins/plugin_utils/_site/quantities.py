@@ -19,7 +19,7 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidValueError, nearest
+from .problems import InvalidValueError, nearest
 
 Declaration = Mapping[str, Any]
 

@@ -13,17 +13,10 @@ import yaml
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import is_encrypted
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import ansible_internals
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site import hints, limits
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inputs import coerce_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import (
-    InvalidError,
-    Problem,
-    abridged,
-    bytes_of,
-    unreadable,
-    yaml_problem,
-)
+from .._runs import ansible_internals
+from . import hints, limits
+from .inputs import coerce_variables
+from .problems import InvalidError, Problem, abridged, bytes_of, unreadable, yaml_problem
 
 
 def check(

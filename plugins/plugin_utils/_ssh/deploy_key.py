@@ -7,12 +7,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import (
-    Secret,
-    SecretsError,
-    ssh_public_key,
-)
+from ...module_utils._host import durable
+from .._secrets.model import Secret, SecretsError, ssh_public_key
 
 
 class DeployKeyError(Exception):

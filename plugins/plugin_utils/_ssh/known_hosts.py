@@ -15,7 +15,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.holdfast.platform.plugins.module_utils._host import durable
+from ...module_utils._host import durable
 
 
 @dataclass(frozen=True)

@@ -13,10 +13,10 @@ from ansible import context
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services import plays, probes, role_variables
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Endpoint, Service, load
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.inventory import Inventory
-from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, Problem, nearest
+from .._services import plays, probes, role_variables
+from .._services.catalogue import Endpoint, Service, load
+from .._site.inventory import Inventory
+from .._site.problems import InvalidError, Problem, nearest
 
 #: Guard keys that are slow to evaluate and that a status check does not need.
 STOP_ONLY_KEYS = ("lock", "controller", "sentinels", "zones", "cluster", "program")

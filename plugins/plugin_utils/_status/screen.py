@@ -12,7 +12,7 @@ from datetime import datetime
 from itertools import zip_longest
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import columns, human
+from .._runs import columns, human
 
 Entry = Mapping[str, Any]
 #: Maximum number of a service's members to list by name per zone. Larger groups are shown as a count.

@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import human
-from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import Service
+from .._runs import human
+from .._services.catalogue import Service
 
 STATES = ("healthy", "degraded", "down")
 #: A certificate that expires within this many seconds is a problem. The alert uses the same threshold.

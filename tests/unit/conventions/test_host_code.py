@@ -8,6 +8,7 @@ from __future__ import annotations
 import ast
 import re
 import sys
+from importlib.util import resolve_name
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,8 @@ from tests.unit.conventions import rules
 
 ROOT = Path(__file__).parents[3]
 UTILS = ROOT / "plugins/module_utils"
-PACKAGE = "ansible_collections.holdfast.platform.plugins.module_utils."
+COLLECTION = "ansible_collections.holdfast.platform"
+PACKAGE = f"{COLLECTION}.plugins.module_utils."
 HTTP_LIBRARIES = ("http.client", "urllib.request", "ansible.module_utils.urls", "requests", "urllib3")
 #: The files that may use an HTTP library, each with its reason.
 HTTP_USERS = {
@@ -43,7 +45,9 @@ def imports(path: Path) -> set[str]:
         if isinstance(node, ast.Import):
             names |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom):
-            names |= {str(node.module), *(f"{node.module}.{alias.name}" for alias in node.names)}
+            package = ".".join([COLLECTION, *path.parent.relative_to(ROOT).parts])
+            module = resolve_name("." * node.level + (node.module or ""), package)
+            names |= {module, *(f"{module}.{alias.name}" for alias in node.names)}
     return names
 
 
