@@ -80,10 +80,18 @@ class Client:
 
     def call(self, *words: Argument) -> Any:
         """Send one command and return its reply. Raises Unreachable, Refused, or Failed for an error reply."""
-        reply = self.pipeline([words])[0]
-        if isinstance(reply, Error):
-            raise Failed(f"redis {self.server} rejected {' '.join(map(str, words[:2]))}: {reply.text}")
-        return reply
+        return self.call_all([words])[0]
+
+    def call_all(self, commands: Sequence[Sequence[Argument]]) -> list[Any]:
+        """Send all commands at once and return their replies. Raises like `call`."""
+        return self.checked(commands, self.pipeline(commands))
+
+    def checked(self, commands: Sequence[Sequence[Argument]], replies: list[Any]) -> list[Any]:
+        """Return the replies to the commands. Raises Failed for the first error among them."""
+        for words, reply in zip(commands, replies):
+            if isinstance(reply, Error):
+                raise Failed(f"redis {self.server} rejected {' '.join(map(str, words[:2]))}: {reply.text}")
+        return replies
 
     def pipeline(self, commands: Sequence[Sequence[Argument]]) -> list[Any]:
         """Send all commands at once and return their replies, including errors. Raises Unreachable and Refused."""

@@ -44,7 +44,7 @@ def list_old_connections(members: Mapping[str, str], access: Access, since: Mapp
     connections = []
     for name, address in members.items():
         with access.client(address) as client:
-            (now, _), text = client.pipeline([("TIME",), ("CLIENT", "LIST")])
+            (now, _), text = client.call_all([("TIME",), ("CLIENT", "LIST")])
         connections += [f"{connection} on {name}" for connection in old_connections(text, int(now), since)]
     return connections
 

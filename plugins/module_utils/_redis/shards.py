@@ -547,7 +547,7 @@ def probe(reading: ClusterView, name: str, access: Access) -> list[str]:
 def _probe_keys(client: Client, name: str, reading: ClusterView) -> dict[str, str]:
     """Find a probe key for each primary."""
     names = [f"holdfast:verify:{name}:{number}" for number in range(64 * max(1, len(reading.primaries)))]
-    slots = client.pipeline([("CLUSTER", "KEYSLOT", key) for key in names])
+    slots = client.call_all([("CLUSTER", "KEYSLOT", key) for key in names])
     keys: dict[str, str] = {}
     for key, slot in zip(names, slots):
         for node in reading.primaries:

@@ -141,9 +141,11 @@ def diff_users(client: Client, users: Sequence[User]) -> Plan:
             ("ACL", "GETUSER", SCRATCH),
             ("ACL", "GETUSER", user.name),
         ]
-    replies = client.pipeline([*commands, ("ACL", "DELUSER", SCRATCH), ("ACL", "USERS")])
+    commands += [("ACL", "DELUSER", SCRATCH), ("ACL", "USERS")]
+    replies = client.pipeline(commands)
     for index, user in enumerate(users):
         if isinstance(replies[3 * index], Error):
             raise Failed(f"user {user.name}: {client.server} rejected its permissions: {replies[3 * index].text}")
+    client.checked(commands, replies)
     live = {user.name: (replies[3 * i + 2], replies[3 * i + 1]) for i, user in enumerate(users)}
     return plan(users, live, replies[-1])

@@ -182,3 +182,12 @@ def test_address_is_split_into_host_and_port(text: str, parts: tuple[str, int]) 
 def test_address_without_a_port_is_rejected() -> None:
     with pytest.raises(Failed, match="'db1' is not a valid address"):
         redis.split_address("db1")
+
+
+def test_error_reply_in_a_pipeline_names_the_rejected_command() -> None:
+    client_socket, server_socket = socket.socketpair()
+    with server_socket, Access("/ca", "me", ["x"]).client("h:1") as client:
+        client._stream = client_socket, client_socket.makefile("rb")
+        server_socket.sendall(b":0\r\n-NOPERM no\r\n")
+        with pytest.raises(Failed, match="redis h:1 rejected ACL USERS: NOPERM no"):
+            users.diff_users(client, [])
