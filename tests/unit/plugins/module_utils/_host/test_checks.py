@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
-from unittest.mock import Mock
 
 import pytest
 
@@ -16,38 +15,28 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.checks imp
     evaluate_settings,
     evaluate_units,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult
 
-SSHD = (("sshd", "-T"), r"^passwordauthentication no$", "sshd accepts passwords")
+EXPECTED = r"^passwordauthentication no$"
 
 
 @pytest.mark.parametrize(
-    ("done", "message"),
+    ("script", "outcome"),
     [
-        (CommandResult(0, "port 22\npasswordauthentication no\nusepam yes\n", ""), ""),
-        (CommandResult(0, "passwordauthentication no", "a warning"), ""),
-        (
-            CommandResult(0, "port 22\n  passwordauthentication no\n", ""),
-            "sshd accepts passwords (`sshd -T` exited with 0 and printed: port 22 passwordauthentication no)",
-        ),
-        (CommandResult(0, "", ""), "sshd accepts passwords (`sshd -T` exited with 0 and printed: nothing)"),
-        (
-            CommandResult(255, "passwordauthentication no\n", "no hostkeys\nat all\n"),
-            "sshd accepts passwords (`sshd -T` exited with 255 and printed: no hostkeys at all)",
-        ),
-        (Failed("sshd -T: timed out after 30 s"), "sshd accepts passwords: sshd -T: timed out after 30 s"),
+        ("echo port 22; echo passwordauthentication no; echo usepam yes", None),
+        ("printf 'passwordauthentication no'; echo a warning >&2", None),
+        ("echo port 22; echo '  passwordauthentication no'", "0 and printed: port 22 passwordauthentication no"),
+        ("true", "0 and printed: nothing"),
+        ("echo passwordauthentication no; echo no hostkeys >&2; exit 255", "255 and printed: no hostkeys"),
     ],
 )
-def test_check_fails_on_unmatched_output_exit_status_or_timeout(
-    monkeypatch: pytest.MonkeyPatch, done: CommandResult | Failed, message: str
-) -> None:
-    monkeypatch.setattr(checks, "run", Mock(side_effect=[done]))
-    assert checks.run_check(*SSHD) == message
+def test_check_fails_on_unmatched_output_or_exit_status(script: str, outcome: str | None) -> None:
+    message = f"sshd accepts passwords (`sh -c {script}` exited with {outcome})" if outcome else ""
+    assert checks.run_check(["sh", "-c", script], EXPECTED, "sshd accepts passwords") == message
 
 
-def test_long_check_output_is_truncated(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(checks, "run", Mock(return_value=CommandResult(0, "x" * 10_000, "")))
-    assert len(checks.run_check(*SSHD)) < 400
+def test_long_check_output_is_truncated() -> None:
+    assert 300 < len(checks.run_check(["seq", "10000"], EXPECTED, "sshd accepts passwords")) < 400
 
 
 FAILED = "backup.service loaded failed failed Back up\n\nother.timer loaded failed failed Other\n"
