@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
@@ -14,7 +14,7 @@ from ansible.errors import AnsibleActionFail
 from ..plugin_utils._pki import site_ca
 from ..plugin_utils._runs import result_file
 from ..plugin_utils._secrets import rotation
-from ..plugin_utils._secrets.model import Secret, SecretsError
+from ..plugin_utils._secrets.model import Secret, SecretsError, Store
 from ..plugin_utils._secrets.store import open_store, read_secret, site_secrets
 from ..plugin_utils._services import connection, role_variables
 from ..plugin_utils._services.catalogue import Connect, Service
@@ -47,7 +47,7 @@ class ActionModule(MembersAction):
         ports = {name: self.catalogue.port(service.name, name, self.inventory.overrides()) for name in connect.ports}
         service_name = next((name for item in service.certificates for name in item.names), None)
         domain = self.inventory.setting("site_domain", "")
-        ca = site_ca.authority_of(open_store(self.variables, self._templar, self._loader).read(site_ca.OWNER))
+        ca = site_ca.authority_of(self._store.read(site_ca.OWNER))
         settings = {label: self._variable(service, name) for label, name in connect.settings.items()}
         result = {
             "service": service.name,
@@ -62,6 +62,10 @@ class ActionModule(MembersAction):
         }
         result["example"] = connection.example(connect.example, result)
         return result_file.deliver({**result, "lines": connection.lines(result)}, self.variables, self._templar)
+
+    @cached_property
+    def _store(self) -> Store:
+        return open_store(self.variables, self._templar, self._loader)
 
     def _variable(self, service: Service, name: str) -> Any:
         """Return the value of a role variable on the service's first member."""
@@ -92,7 +96,6 @@ class ActionModule(MembersAction):
     def _secret(self, path: str) -> Secret:
         extra = partial(site_secrets, self.variables, self._templar)
         try:
-            store = open_store(self.variables, self._templar, self._loader)
-            return read_secret(store, path, extra, check=bool(self._task.check_mode))
+            return read_secret(self._store, path, extra, check=bool(self._task.check_mode))
         except SecretsError as error:
             raise AnsibleActionFail(str(error)) from error

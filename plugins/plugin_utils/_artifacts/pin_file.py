@@ -5,17 +5,14 @@
 
 from __future__ import annotations
 
-import fcntl
-import os
 import stat
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from ...module_utils._host import durable
+from ...module_utils._host import directories, durable
 from .._site.problems import InvalidError, Loader, Problem, bytes_of, decoded
 
 Pins = Mapping[str, Mapping[str, str]]
@@ -59,20 +56,10 @@ def write(path: Path, before: str, after: str) -> None:
     """
     target = path.resolve()
     target.parent.mkdir(parents=True, exist_ok=True)
-    with _locked(target.parent):
+    with directories.locked(target.parent):
         if read_text(target) != before:
             raise InvalidError([Problem(str(path), "", None, "was changed during this run", "rerun the command")])
         durable.write(target, after, stat.S_IMODE(target.stat().st_mode) if target.exists() else None)
-
-
-@contextmanager
-def _locked(directory: Path) -> Iterator[None]:
-    descriptor = os.open(directory, os.O_RDONLY)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield
-    finally:
-        os.close(descriptor)
 
 
 def _insert(text: str, keys: Sequence[str], lines: Sequence[str]) -> str:

@@ -8,14 +8,13 @@ Entries are matched by key and never by name, because names may be hashed, be al
 
 from __future__ import annotations
 
-import fcntl
 import os
-from collections.abc import Callable, Collection, Iterator
-from contextlib import contextmanager
+from collections.abc import Collection
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from pathlib import Path
 
-from ...module_utils._host import durable
+from ...module_utils._host import directories, durable
 
 
 @dataclass(frozen=True)
@@ -69,7 +68,8 @@ def without_obsolete_keys(text: str, keys: Collection[str]) -> str:
 
 def add_keys(file: Path, keys: Collection[str], *, check: bool) -> bool:
     """Add the missing entries to a file. Returns whether it changed, or would in check mode. Raises OSError."""
-    with _locked(file, lambda: missing_entries(file.read_text(), keys), check=check) as additions:
+    with _locked(file, check=check):
+        additions = missing_entries(file.read_text(), keys)
         if additions and not check:
             with file.open("a+b") as stream:
                 stream.seek(max(0, stream.tell() - 1))
@@ -82,7 +82,8 @@ def add_keys(file: Path, keys: Collection[str], *, check: bool) -> bool:
 
 def remove_obsolete_keys(file: Path, keys: Collection[str], *, check: bool) -> bool:
     """Remove the obsolete entries from a file. Returns the same as `add_keys`. Raises OSError."""
-    with _locked(file, lambda: without_obsolete_keys(file.read_text(), keys), check=check) as text:
+    with _locked(file, check=check):
+        text = without_obsolete_keys(file.read_text(), keys)
         if text == file.read_text():
             return False
         if not check:
@@ -90,15 +91,6 @@ def remove_obsolete_keys(file: Path, keys: Collection[str], *, check: bool) -> b
         return True
 
 
-@contextmanager
-def _locked(file: Path, compute: Callable[[], str], *, check: bool) -> Iterator[str]:
-    """Yield the callback's result under a lock, because each Ansible worker updates the file for its own host."""
-    if check:
-        yield compute()
-        return
-    directory = os.open(file.parent, os.O_RDONLY | os.O_DIRECTORY)
-    try:
-        fcntl.flock(directory, fcntl.LOCK_EX)
-        yield compute()
-    finally:
-        os.close(directory)
+def _locked(file: Path, *, check: bool) -> AbstractContextManager[None]:
+    """Return a lock for changes to the file, because each Ansible worker updates it for its own host."""
+    return nullcontext() if check else directories.locked(file.parent)
