@@ -136,16 +136,27 @@ __redis_shards_running:
   cluster-require-full-coverage: "no"
   cluster-announce-ip: "{{ __redis_self.address }}"
 
-# A restarted primary does a full sync and rejects writes until one replica has finished, so it must not wait long for the other replica.
-# The site's settings are merged before the reserved ones.
+# Settings that can be changed at runtime. The site's settings are merged before the reserved ones.
 __redis_dynamic: >-
-  {{ {'maxmemory': redis_maxmemory, 'maxmemory-policy': redis_maxmemory_policy, 'appendonly': 'yes', 'appendfsync': redis_appendfsync,
-      'save': redis_save, 'min-replicas-to-write': redis_min_replicas_to_write, 'min-replicas-max-lag': redis_min_replicas_max_lag,
-      'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': 1,
-      'repl-timeout': 60, 'repl-backlog-size': '16mb', 'tcp-keepalive': 60, 'replica-read-only': 'yes'}
-  | combine(redis_settings | holdfast.platform.unreserved('redis_settings', __redis_reserved) if redis_settings else {})
-  | combine(__redis_replication_settings, __redis_shards_running if __redis_shards else {})
-  | dict2items | rejectattr('key', 'in', __redis_immutable) | items2dict }}
+  {{ __redis_overridable_settings | combine(__redis_site_settings, __redis_replication_settings, __redis_shards_running if __redis_shards else {}) }}
+__redis_overridable_settings:
+  maxmemory: "{{ redis_maxmemory }}"
+  maxmemory-policy: "{{ redis_maxmemory_policy }}"
+  appendonly: "yes"
+  appendfsync: "{{ redis_appendfsync }}"
+  save: "{{ redis_save }}"
+  min-replicas-to-write: "{{ redis_min_replicas_to_write }}"
+  min-replicas-max-lag: "{{ redis_min_replicas_max_lag }}"
+  repl-diskless-sync: "yes"
+  # A restarted primary does a full sync and rejects writes until one replica has finished, so it must not wait long for the other replica.
+  repl-diskless-sync-delay: 1
+  repl-timeout: 60
+  repl-backlog-size: 16mb
+  tcp-keepalive: 60
+  replica-read-only: "yes"
+__redis_site_settings: >-
+  {{ redis_settings | holdfast.platform.unreserved('redis_settings', __redis_reserved) | dict2items | rejectattr('key', 'in', __redis_immutable) | items2dict
+  if redis_settings else {} }}
 __redis_replication_settings: {replica-announce-ip: "{{ __redis_self.address }}", masteruser: replica, masterauth: "{{ redis_replica_password }}"}
 
 # Settings that a site cannot override.
