@@ -10,9 +10,9 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
+from ..plugin_utils._kubernetes import kubeconfig as rules
 from ..plugin_utils._kubernetes.content import content
 from ..plugin_utils._pki import authority
-from ..plugin_utils._pki import kubeconfig as rules
 from ..plugin_utils._site.duration import parse_duration
 from ..plugin_utils._site.filter_errors import filter_errors
 from ..plugin_utils._site.problems import InvalidError

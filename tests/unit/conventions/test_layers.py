@@ -25,7 +25,6 @@ SERVICES = ({name.partition("/_")[2] for name in PACKAGES - SHARED} - ORDINARY) 
 EXEMPT = {
     "plugin_utils/_assess": {"kubernetes"},  # findings about existing nodes and CoreDNS
     "plugin_utils/_compat": SERVICES,  # released names
-    "plugin_utils/_pki": {"kubernetes"},  # kubeconfigs
     "plugin_utils/_secrets": {"etcd", "kubernetes"},  # in messages
     "plugin_utils/_services": {"prometheus"},  # the format of meta/alerts.yml
     "plugin_utils/_site": {"kong", "rabbitmq"},  # hints about misplaced exports

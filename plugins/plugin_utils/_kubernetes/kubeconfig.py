@@ -19,8 +19,8 @@ from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from . import authority
-from .authority import Pair, PkiError
+from .._pki import authority
+from .._pki.authority import Pair, PkiError
 
 MAX_LIFETIME = timedelta(days=30)
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?")
