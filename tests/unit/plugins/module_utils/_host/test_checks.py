@@ -15,7 +15,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.checks imp
     evaluate_settings,
     evaluate_units,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import CommandResult, run
 
 EXPECTED = r"^passwordauthentication no$"
 
@@ -27,12 +27,21 @@ EXPECTED = r"^passwordauthentication no$"
         ("printf 'passwordauthentication no'; echo a warning >&2", None),
         ("echo port 22; echo '  passwordauthentication no'", "0 and printed: port 22 passwordauthentication no"),
         ("true", "0 and printed: nothing"),
-        ("echo passwordauthentication no; echo no hostkeys >&2; exit 255", "255 and printed: no hostkeys"),
+        (
+            "echo passwordauthentication no; echo no hostkeys >&2; echo at all >&2; exit 255",
+            "255 and printed: no hostkeys at all",
+        ),
     ],
 )
 def test_check_fails_on_unmatched_output_or_exit_status(script: str, outcome: str | None) -> None:
     message = f"sshd accepts passwords (`sh -c {script}` exited with {outcome})" if outcome else ""
     assert checks.run_check(["sh", "-c", script], EXPECTED, "sshd accepts passwords") == message
+
+
+def test_check_fails_on_a_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(checks, "run", lambda argv, **options: run(argv, **options | {"timeout": 0.1}))
+    message = "sshd accepts passwords: sleep 9: timed out after 0.1 s"
+    assert checks.run_check(["sleep", "9"], EXPECTED, "sshd accepts passwords") == message
 
 
 def test_long_check_output_is_truncated() -> None:
