@@ -24,6 +24,7 @@ scenarios:
   nginx: {minutes: 5}
   operations: {minutes: 27, mirror: *full}
   postgresql: {minutes: 26}
+  postgresql_maintenance: {}
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 29}

@@ -59,7 +59,7 @@ jobs:
       fail-fast: false
       matrix:
         distro: [debian-testing]
-        scenario: [full, base, nginx, postgresql, prometheus, rabbitmq, redis]
+        scenario: [full, base, nginx, postgresql, postgresql_maintenance, prometheus, rabbitmq, redis]
         include:
           - {scenario: smoke, distro: "app=debian-12,backup=debian-12"}
           - {scenario: full, distro: app=debian-12}

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 
-from molecule.postgresql.faults.test_backup_store import DOWN, OTHER, STATE, store_down
 from molecule.postgresql.tests.test_backup import leader
+from molecule.postgresql_maintenance.faults.test_backup_store import DOWN, OTHER, STATE, store_down
 from tests.integration.conftest import RunningLab
 
 

@@ -9,7 +9,6 @@ from contextlib import ExitStack
 
 import pytest
 
-from molecule.postgresql.faults.test_backup_store import store_down, switch_wal, wal_queue_limit
 from molecule.postgresql.faults.test_restore import (
     BACKUP,
     DATA,
@@ -21,6 +20,7 @@ from molecule.postgresql.faults.test_restore import (
     wait_until_healthy,
 )
 from molecule.postgresql.tests.test_backup import report
+from molecule.postgresql_maintenance.faults.test_backup_store import store_down, switch_wal, wal_queue_limit
 from tests.integration.conftest import RunningLab
 from tests.integration.postgresql_client import Cluster
 from tests.waiting import eventually
