@@ -16,7 +16,7 @@ import os
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import astuple
 from pathlib import Path
 from typing import Any
@@ -24,7 +24,7 @@ from typing import Any
 import yaml
 
 from tests import released
-from tests.bench import growth
+from tests.bench import growth, stock
 from tests.lab.running import running
 
 CHECKOUT = Path(__file__).resolve().parents[2]
@@ -59,27 +59,6 @@ def run_statistics(inventory: Path, playbook: Path, *options: str, **environment
         return stats
 
 
-def stock_play(service: str) -> dict[str, Any]:
-    """Return a play that installs a service's packages and files with stock modules, one task per file."""
-    role = CHECKOUT / "roles" / service
-    templates = sorted(path for path in (role / "templates").rglob("*.j2"))
-    tasks: list[dict[str, Any]] = [
-        {"name": "Install", "ansible.builtin.apt": {"name": f"{{{{ __{service}_packages }}}}", "state": "present"}}
-    ]
-    for path in templates:
-        target = f"/{path.relative_to(role / 'templates').with_suffix('')}"
-        tasks.append({"name": target, "ansible.builtin.template": {"src": str(path), "dest": target}})
-    return {
-        "name": service,
-        "hosts": service,
-        "gather_facts": False,
-        "become": True,
-        "vars_files": [str(role / "defaults/main.yml"), str(role / "vars/main.yml")],
-        "vars": {"role_path": str(role)},
-        "tasks": tasks,
-    }
-
-
 def table(heading: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
     """Print rows below their heading, with the first column left-aligned and the numbers right-aligned."""
     lines = [[str(cell) for cell in row] for row in [heading, *rows]]
@@ -89,15 +68,24 @@ def table(heading: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
         print("  ".join([name.ljust(widths[0]), *numbers]), flush=True)
 
 
+def measure_stock(site: str, hosts: Mapping[str, list[str]]) -> dict[str, tuple[str, int]]:
+    """Return the seconds and round trips per host of stock modules, for each service that has packages or files.
+
+    hosts: the hosts of each service.
+    """
+    with tempfile.TemporaryDirectory() as directory:
+        plays = [stock.play(running(), service, names, Path(directory, "files")) for service, names in hosts.items()]
+        playbook = Path(directory, "stock.yml")
+        playbook.write_text(yaml.safe_dump([play for play in plays if play["tasks"]]), encoding="utf-8")
+        services = run_statistics(CHECKOUT / "inventories" / site, playbook, "--check")["services"]
+    return {name: (f"{line['seconds']:.1f}", max(line["round_trips"].values())) for name, line in services.items()}
+
+
 def measure_site(site: str) -> list[str]:
     """Print the cost of each service of the site, compared with stock modules. Return the budget violations."""
     stats = run_statistics(CHECKOUT / "inventories" / site, CHECKOUT / "playbooks/site.yml")
     services = {name: line for name, line in stats["services"].items() if (CHECKOUT / "roles" / name).is_dir()}
-    with tempfile.TemporaryDirectory() as directory:
-        playbook = Path(directory) / "stock.yml"
-        playbook.write_text(f"---\n{yaml.safe_dump([stock_play(name) for name in services], sort_keys=False)}")
-        # Use check mode: the stock tasks do not set owners and modes, and must not apply their defaults.
-        stock = run_statistics(CHECKOUT / "inventories" / site, playbook, "--check")["services"]
+    baseline = measure_stock(site, {name: list(line["round_trips"]) for name, line in services.items()})
     print("\nDeployment with no changes, compared with stock modules (packages and files only, one task each)")
     heading = (
         "service",
@@ -115,7 +103,7 @@ def measure_site(site: str) -> list[str]:
         rows.append(
             (
                 *(name, count, line["changed"], f"{line['seconds']:.1f}", f"{line['processor'] / count:.2f}"),
-                *(max(trips.values()), f"{stock[name]['seconds']:.1f}", max(stock[name]["round_trips"].values())),
+                *(max(trips.values()), *baseline.get(name, ("-", "-"))),
             )
         )
     table(heading, rows)
