@@ -35,12 +35,26 @@ def ensure() -> docker.DockerClient:
         for attempt in range(30):
             client = connect()
             if client is not None:
+                if machine.started(NAME) is not None:
+                    _stop_restarted_labs(client)
                 return client
             if attempt == 2 and machine.started(NAME) is None:
                 machine.log_progress(f"starting a container engine (log: {machine.STATE}/{NAME}.log)")
                 machine.start(NAME, ["/usr/sbin/dockerd"])
             time.sleep(1)
     raise machine.LabError(f"the container engine is not responding; see its log in {machine.STATE}/{NAME}.log")
+
+
+def _stop_restarted_labs(client: docker.DockerClient) -> None:
+    """Stop the labs that a newly started daemon has restarted, such as that of a killed test run.
+
+    They were down, and would compete for CPU time with the lab that was asked for. Their disks are kept.
+    """
+    containers = client.containers.list(filters={"label": "holdfast.lab"}, ignore_removed=True)
+    for container in containers:
+        container.stop(timeout=0)
+    for name in sorted({container.labels["holdfast.lab"] for container in containers}):
+        machine.log_progress(f"lab '{name}' stays down, as it was without the engine: `make lab LAB={name}` starts it")
 
 
 def stop() -> None:
