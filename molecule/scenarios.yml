@@ -24,10 +24,10 @@ scenarios:
   nginx: {minutes: 5}
   operations: {minutes: 27, mirror: *full}
   postgresql: {minutes: 26}
-  postgresql_maintenance: {}
+  postgresql_maintenance: {minutes: 13}
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
-  rabbitmq: {minutes: 29}
+  rabbitmq: {minutes: 25}
   reboot: {minutes: 35, mirror: *full}
   redis: {minutes: 10}
   rotation: {minutes: 34}
