@@ -9,7 +9,7 @@ scenarios:
   consul: {minutes: 11, mirror: [consul]}
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 7}
-  full: {minutes: 16, mirror: *full}
+  full: {minutes: 20, mirror: *full}
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
