@@ -56,4 +56,4 @@ def test_labs_stay_down_when_the_engine_is_started(
     assert states() == {"host": "running", "unrelated": "running"}, "a running engine is left alone"
     machine.stop(engine.NAME)
     assert states() == {"host": "exited", "unrelated": "running"}
-    assert "`make lab LAB=killed` starts it" in capsys.readouterr().err
+    assert "lab 'killed' stays down" in capsys.readouterr().err

@@ -54,7 +54,7 @@ def _stop_restarted_labs(client: docker.DockerClient) -> None:
     for container in containers:
         container.stop(timeout=0)
     for name in sorted({container.labels["holdfast.lab"] for container in containers}):
-        machine.log_progress(f"lab '{name}' stays down, as it was without the engine: `make lab LAB={name}` starts it")
+        machine.log_progress(f"lab '{name}' stays down, as it was without the engine; its disks are kept")
 
 
 def stop() -> None:
