@@ -49,7 +49,8 @@ class ActionModule(SecretsAction):
             )
         if authority is not None:
             _check_once(authority, now)
-        directory = arguments["directory"] or f"/etc/holdfast/pki/{arguments['service']}"
+        default = f"/etc/holdfast/pki/{arguments['service']}"
+        directory = arguments["directory"] or default
         call = {"service": arguments["service"], "directory": directory}
         payload: dict[str, Any] = {
             "certificates": plan.slots,
@@ -57,6 +58,7 @@ class ActionModule(SecretsAction):
             "bundle": arguments["bundle"] or arguments["service"],
             "effects": _effects("effects", arguments["effects"]),
             "trust_effects": _effects("trust_effects", arguments["trust_effects"]),
+            "monitored": None if Path(directory) == Path(default) else default,
         }
         observed = result_cache.execute_cached(
             self, f"certificate_{arguments['service']}", {**call, "payload": payload}, self.variables

@@ -36,6 +36,8 @@ options:
     description:
       - The directory for the files. The default is C(/etc/holdfast/pki/<service>).
       - A missing directory is created, owned by root and world-readable. An existing one keeps its mode.
+      - With another directory, each certificate gets a symlink in the default one, where the expiry alert and
+        C(holdfast verify) look for it. An existing file or symlink of that name is kept.
     type: path
   certificates:
     description:

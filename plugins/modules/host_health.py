@@ -152,7 +152,7 @@ def main() -> None:
     problems += checks.evaluate_settings(params["settings"], checks.read_setting)
     problems += filter(None, (checks.run_check(**entry) for entry in params["checks"]))
     for path in sorted(Path(params["certificates"]).glob("*/*.crt")) if params["certificates"] else []:
-        if path.name != "ca.crt":
+        if path.name != "ca.crt" and path.exists():  # a symlink dangles once its service is uninstalled
             dates = run(["openssl", "x509", "-in", str(path), "-noout", "-dates"], check=False)
             problems += filter(None, [checks.evaluate_certificate(str(path), dates, time.time())])
     for entry in params["urls"]:

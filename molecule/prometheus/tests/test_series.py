@@ -72,6 +72,23 @@ def test_every_series_of_rules_and_panels_exists(watch: Monitoring) -> None:
     eventually(all_exist, 90, "all series exist")
 
 
+def test_the_certificate_of_every_database_has_an_expiry_metric(watch: Monitoring) -> None:
+    groups = watch.lab.evaluate("groups")
+    services = ("consul", "elasticsearch", "etcd", "postgresql", "rabbitmq", "redis")
+    expected = {(service, host) for service in services for host in groups.get(service, ())}
+    assert expected
+    for host in {host for _, host in expected}:
+        watch.lab.run(host, "systemctl start holdfast-certificate-ends.service")  # its timer is hourly
+
+    def all_exist() -> bool:
+        result = watch.query(groups["prometheus"][0], "holdfast_certificate_expiry_timestamp_seconds > time()")
+        missing = expected - {(item["metric"]["service"], item["metric"]["host"]) for item in result}
+        assert not missing, sorted(missing)
+        return True
+
+    eventually(all_exist, 90, "all certificates have a metric")
+
+
 def test_no_alert_is_firing_or_pending_on_a_healthy_site(watch: Monitoring) -> None:
     server = watch.lab.group("prometheus")[0]
 

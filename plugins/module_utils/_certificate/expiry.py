@@ -29,10 +29,10 @@ def expiry_time(certificate: Path) -> float:
 
 
 def metrics(directory: Path) -> tuple[str, list[str]]:
-    """Return the metrics and any read errors. CA certificates (`ca.crt`) are skipped."""
+    """Return the metrics and any read errors. CA certificates (`ca.crt`) and dangling symlinks are skipped."""
     samples, problems = [], []
     for path in sorted(directory.glob("*/*.crt")):
-        if path.name != "ca.crt":
+        if path.name != "ca.crt" and path.exists():
             labels = f'service="{path.parent.name}",certificate="{path.stem}"'
             try:
                 samples.append(f"{{{labels}}} {expiry_time(path):.0f}")

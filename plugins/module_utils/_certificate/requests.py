@@ -46,6 +46,7 @@ class Task:
     bundle, effects: the actions ({unit: reload|restart}) for units that have loaded the old files, and the bundle that
     queues them. trust_effects: additional actions when `ca.crt` changes.
     deferred: the chains whose names change. The bundle installs them after it has validated the new configuration.
+    monitored: the directory in which monitoring looks for the service's certificates, if that is not `directory`.
     """
 
     directory: Path
@@ -56,6 +57,7 @@ class Task:
     effects: Mapping[str, str] = field(default_factory=dict)
     trust_effects: Mapping[str, str] = field(default_factory=dict)
     deferred: tuple[str, ...] = ()
+    monitored: Path | None = None
 
     @classmethod
     def of(cls, directory: str, payload: Mapping[str, Any]) -> Task:
@@ -72,14 +74,20 @@ class Task:
             payload.get("effects") or {},
             payload.get("trust_effects") or {},
             tuple(payload.get("deferred") or ()),
+            Path(payload["monitored"]) if payload.get("monitored") else None,
         )
+
+    @property
+    def links(self) -> list[Path]:
+        """The symlinks through which monitoring finds the certificates."""
+        return [self.monitored / f"{slot.name}.crt" for slot in self.slots] if self.monitored else []
 
     @property
     def cache_dependencies(self) -> list[str]:
         """The paths that a cached "unchanged" result depends on. See `_host/result_cache`."""
         names = ["ca.crt", *(f"{slot.name}.{kind}" for slot in self.slots for kind in ("key", "crt"))]
         deferred = bundle_store.ROOT / self.bundle / "deferred.json"
-        return [str(self.directory), *(str(self.directory / name) for name in names), str(deferred)]
+        return [str(path) for path in (self.directory, *(self.directory / n for n in names), deferred, *self.links)]
 
     @property
     def required_effects(self) -> Mapping[str, str]:
@@ -132,6 +140,7 @@ def converge(task: Task, *, check: bool) -> dict[str, Any]:
             elif _is_file(certificate) and _set_permissions(certificate, (0, 0), 0o644, check):
                 paths.append(str(certificate))
             report[slot.name] = {"request": request, "chain": _read(certificate)}
+        paths += _ensure_links(task, check)
     return {"changed": bool(paths), "paths": paths, "certificates": report}
 
 
@@ -213,6 +222,16 @@ def _ensure_file(path: Path, text: str, check: bool) -> list[str]:
         durable.write(path, text, 0o644, (0, 0))
         _sync(path.parent)
     return [str(path)]
+
+
+def _ensure_links(task: Task, check: bool) -> list[str]:
+    """Create the missing symlinks and return their paths. Whatever is in their place may belong to another task."""
+    missing = [link for link in task.links if not os.path.lexists(link)]
+    if not check:
+        for link in missing:
+            directories.make_public(link.parent)
+            link.symlink_to(task.directory.absolute() / link.name)
+    return [str(link) for link in missing]
 
 
 def _sync(path: Path) -> None:

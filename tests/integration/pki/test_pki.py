@@ -301,6 +301,17 @@ def test_certificates_are_issued_with_the_root_key_offline(issued: None) -> None
     assert_pair("data-a1", "etcd")
 
 
+def test_a_certificate_in_another_directory_is_linked_from_the_default_one(fresh: None) -> None:
+    vendor = "/etc/holdfast/vendor"
+    play("--check", test_directory=vendor)
+    on("data-a1", "test ! -e /etc/holdfast")
+    play(test_directory=vendor)
+    assert on("data-a1", f"realpath -e {DIRECTORY}/*").split() == [f"{vendor}/etcd.crt", f"{vendor}/peer.crt"]
+    assert not play(test_directory=vendor).changed
+    on("data-a1", f"rm {DIRECTORY}/peer.crt")
+    assert play(test_directory=vendor).certificate()["paths"] == [f"{DIRECTORY}/peer.crt"]
+
+
 def test_missing_owner_or_openssl_fails_only_outside_check_mode(fresh: None) -> None:
     later = {"etcd": {"owner": "not-yet", "group": "not-yet"}}
     empty_path = {"PATH": "/nowhere"}

@@ -46,6 +46,17 @@ def test_expiry_is_exported_for_the_leaf_certificate_only(tmp_path: Path) -> Non
     assert oct(file.stat().st_mode)[-3:] == "644"
 
 
+def test_a_symlinked_certificate_is_exported_until_it_is_uninstalled(tmp_path: Path) -> None:
+    certificate(tmp_path / "vendor/shop.crt", 5)
+    (tmp_path / "pki/shop").mkdir(parents=True)
+    (tmp_path / "pki/shop/shop.crt").symlink_to(tmp_path / "vendor/shop.crt")
+    assert '{service="shop",certificate="shop"}' in expiry.metrics(tmp_path / "pki")[0]
+    (tmp_path / "vendor/shop.crt").unlink()
+    text, problems = expiry.metrics(tmp_path / "pki")
+    assert "shop" not in text
+    assert not problems
+
+
 def test_unreadable_certificate_does_not_hide_the_others(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     certificate(tmp_path / "pki/b/b.crt", 5)
     (tmp_path / "pki/a").mkdir()

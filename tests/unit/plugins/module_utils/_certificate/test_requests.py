@@ -67,6 +67,30 @@ def test_key_is_created_then_chain_installed_then_nothing_changes(tmp_path: Path
     assert file_modes(directory) == {"ca.crt": "0o644", "etcd.crt": "0o644", "etcd.key": "0o600"}
 
 
+def test_a_certificate_in_another_directory_gets_a_symlink(tmp_path: Path) -> None:
+    directory, link = tmp_path / "vendor", tmp_path / "pki/etcd/etcd.crt"
+    monitored = str(link.parent)
+    call(directory, chains={"etcd": CHAIN})
+    assert call(directory, monitored=monitored, check=True)["paths"] == [str(link)]
+    assert not (tmp_path / "pki").exists()
+    assert call(directory, monitored=monitored)["paths"] == [str(link)]
+    assert list(link.parent.iterdir()) == [link]
+    assert link.readlink() == directory / "etcd.crt"
+    assert not call(directory, monitored=monitored)["changed"]
+    task = Task.of(str(directory), {"certificates": {"etcd": CURRENT_USER}, "monitored": monitored})
+    assert str(link) in task.cache_dependencies
+
+
+def test_the_same_name_in_both_directories_converges(tmp_path: Path) -> None:
+    vendor, default = tmp_path / "vendor", tmp_path / "pki/etcd"
+    call(vendor, chains={"etcd": CHAIN})
+    call(vendor, monitored=str(default))
+    call(default, chains={"etcd": "another"})
+    assert not call(vendor, monitored=str(default))["changed"]
+    assert not call(default)["changed"]
+    assert [(directory / "etcd.crt").read_text() for directory in (vendor, default)] == [CHAIN, "another"]
+
+
 def test_check_mode_creates_nothing_on_an_empty_host(tmp_path: Path) -> None:
     directory = tmp_path / "pki"
     result = call(directory, check=True, certificates={"etcd": {"owner": "nobody-yet", "group": "nobody-yet"}})
