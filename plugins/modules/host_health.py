@@ -109,6 +109,7 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._certificate import expiry
 from ..module_utils._cluster import member
 from ..module_utils._host import checks
 from ..module_utils._host.run import Failed, run
@@ -151,10 +152,9 @@ def main() -> None:
         problems.append(str(error))
     problems += checks.evaluate_settings(params["settings"], checks.read_setting)
     problems += filter(None, (checks.run_check(**entry) for entry in params["checks"]))
-    for path in sorted(Path(params["certificates"]).glob("*/*.crt")) if params["certificates"] else []:
-        if path.name != "ca.crt" and path.exists():  # a symlink dangles once its service is uninstalled
-            dates = run(["openssl", "x509", "-in", str(path), "-noout", "-dates"], check=False)
-            problems += filter(None, [checks.evaluate_certificate(str(path), dates, time.time())])
+    for path in expiry.certificates(Path(params["certificates"])) if params["certificates"] else []:
+        dates = run(["openssl", "x509", "-in", str(path), "-noout", "-dates"], check=False)
+        problems += filter(None, [checks.evaluate_certificate(str(path), dates, time.time())])
     for entry in params["urls"]:
         reason = member.probe(member.Ready(entry["url"], entry["ca"], entry["certificate"], entry["key"]))
         problems += [f"{entry['failure_message']} ({reason})"] if reason else []

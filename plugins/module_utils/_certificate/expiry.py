@@ -28,16 +28,23 @@ def expiry_time(certificate: Path) -> float:
     return ssl.cert_time_to_seconds(date)
 
 
+def certificates(directory: Path, service: str = "*") -> list[Path]:
+    """List the certificates of one service, or of all, without CA certificates.
+
+    A symlink dangles once its service is uninstalled, and is skipped.
+    """
+    return sorted(path for path in directory.glob(f"{service}/*.crt") if path.name != "ca.crt" and path.exists())
+
+
 def metrics(directory: Path) -> tuple[str, list[str]]:
-    """Return the metrics and any read errors. CA certificates (`ca.crt`) and dangling symlinks are skipped."""
+    """Return the metrics and any read errors."""
     samples, problems = [], []
-    for path in sorted(directory.glob("*/*.crt")):
-        if path.name != "ca.crt" and path.exists():
-            labels = f'service="{path.parent.name}",certificate="{path.stem}"'
-            try:
-                samples.append(f"{{{labels}}} {expiry_time(path):.0f}")
-            except ValueError as error:
-                problems.append(str(error))
+    for path in certificates(directory):
+        labels = f'service="{path.parent.name}",certificate="{path.stem}"'
+        try:
+            samples.append(f"{{{labels}}} {expiry_time(path):.0f}")
+        except ValueError as error:
+            problems.append(str(error))
     lines = []
     for name in NAMES:
         lines += [f"# HELP {name} Expiry time of a certificate.", f"# TYPE {name} gauge"]

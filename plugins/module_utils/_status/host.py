@@ -57,7 +57,7 @@ def certificates(members: Iterable[Mapping[str, Any]], pki: Path = Path("/etc/ho
     """
     by_service: dict[str, float] = {}
     for member in members:
-        paths = {path for path in (pki / member["service"]).glob("*.crt") if path.name != "ca.crt"}
+        paths = set(expiry.certificates(pki, member["service"]))
         paths |= {Path(member["guard"]["access"]["certificate"])} if member["guard"] else set()
         if expiries := [_expiry(path) for path in paths if path.exists()]:
             by_service[member["service"]] = min(expiries)
