@@ -14,9 +14,9 @@ scenarios:
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
   kubernetes:
-    minutes: 18
+    minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
-  kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
+  kubernetes_control_plane: {minutes: 11, mirror: *kubernetes}
   kubernetes_node: {minutes: 17, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
