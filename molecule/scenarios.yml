@@ -17,7 +17,7 @@ scenarios:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_control_plane: {minutes: 11, mirror: *kubernetes}
-  kubernetes_node: {minutes: 17, mirror: *kubernetes}
+  kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 15, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
