@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import datetime
 import ipaddress
+import socket
 import ssl
 import threading
 from collections.abc import Callable, Iterator
@@ -30,6 +31,14 @@ class Server:
     answers: dict[str, tuple[int, bytes]] = field(default_factory=dict)
     asked: list[tuple[str, str, str | None, bytes]] = field(default_factory=list)
     connections: int = 0
+
+
+@pytest.fixture
+def closed_url() -> Iterator[str]:
+    """A URL that refuses connections. Its port stays bound, so that the kernel cannot assign it to a test's server."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"https://127.0.0.1:{reserved.getsockname()[1]}"
 
 
 @pytest.fixture(scope="module")

@@ -15,13 +15,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._host.run import
 
 
 @pytest.fixture
-def stopped() -> Iterator[str]:
-    with socket.socket() as reserved:
-        reserved.bind(("127.0.0.1", 0))
-        yield f"https://127.0.0.1:{reserved.getsockname()[1]}"
-
-
-@pytest.fixture
 def running() -> Iterator[str]:
     with socket.create_server(("127.0.0.1", 0)) as server:
         yield f"https://127.0.0.1:{server.getsockname()[1]}"
@@ -31,18 +24,18 @@ def no_quorum(seconds: float) -> bool:
     raise Failed(f"no leader after {seconds:g} s")
 
 
-def test_a_cluster_that_is_not_deployed_is_not_waited_for(stopped: str) -> None:
+def test_a_cluster_that_is_not_deployed_is_not_waited_for(closed_url: str) -> None:
     warnings: list[str] = []
-    assert not check_mode.cluster_exists("Consul", [stopped], no_quorum, 120, warnings.append)
+    assert not check_mode.cluster_exists("Consul", [closed_url], no_quorum, 120, warnings.append)
     assert warnings == ["Consul is not running on any member yet; everything is reported as a change"]
 
 
 @pytest.mark.parametrize(("timeout", "waited"), [(120, 60), (5, 5)])
 def test_an_unreadable_cluster_is_waited_for_and_reported(
-    stopped: str, running: str, timeout: int, waited: int
+    closed_url: str, running: str, timeout: int, waited: int
 ) -> None:
     warnings: list[str] = []
-    assert not check_mode.cluster_exists("Consul", [stopped, running], no_quorum, timeout, warnings.append)
+    assert not check_mode.cluster_exists("Consul", [closed_url, running], no_quorum, timeout, warnings.append)
     assert warnings == [
         f"cannot read the current state of Consul, so everything is reported as a change: no leader after {waited} s"
     ]

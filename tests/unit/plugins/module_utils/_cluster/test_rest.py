@@ -100,13 +100,6 @@ def transport(certificate: Path) -> Iterator[rest.Transport]:
         yield reusing
 
 
-@pytest.fixture
-def closed_url() -> Iterator[str]:
-    with socket.socket() as reserved:
-        reserved.bind(("127.0.0.1", 0))
-        yield f"https://127.0.0.1:{reserved.getsockname()[1]}"
-
-
 @pytest.mark.parametrize(("keep_alive", "connections"), [(True, 1), (False, 3)])
 def test_connection_is_reused_only_with_keep_alive(
     start: Start, certificate: Path, keep_alive: bool, connections: int

@@ -178,14 +178,6 @@ def start(files: Files) -> Iterator[Start]:
         server.server_close()
 
 
-@pytest.fixture
-def dead_endpoint() -> str:
-    """Return an address at which nothing listens."""
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        return f"https://127.0.0.1:{free.getsockname()[1]}"
-
-
 @pytest.mark.parametrize("message", ["", "/holdfast/", "zürich"])
 def test_strings_round_trip_through_base64(message: str) -> None:
     assert decode_field(encode_field(message)) == message
@@ -230,16 +222,16 @@ def test_signing_key_is_probed_with_a_short_lived_jwt(
     assert 0 < payload["exp"] - time.time() <= 60
 
 
-def test_signing_key_probe_fails_for_an_unreachable_member(dead_endpoint: str, files: Files) -> None:
+def test_signing_key_probe_fails_for_an_unreachable_member(closed_url: str, files: Files) -> None:
     with pytest.raises(Unreachable, match="127"):
-        Client([dead_endpoint], **files).check_token_key("key", "root")
+        Client([closed_url], **files).check_token_key("key", "root")
 
 
-def test_first_responding_endpoint_is_preferred_afterwards(start: Start, dead_endpoint: str, files: Files) -> None:
+def test_first_responding_endpoint_is_preferred_afterwards(start: Start, closed_url: str, files: Files) -> None:
     server_a, server_b = start(kv__range={"count": "1"}), start(kv__range={"count": "2"})
-    client = Client([dead_endpoint, server_a.url, server_b.url], **files)
+    client = Client([closed_url, server_a.url, server_b.url], **files)
     assert client.post("kv/range", {"key": encode_field("a")}) == {"count": "1"}
-    assert client.endpoints == [server_a.url, dead_endpoint, server_b.url]
+    assert client.endpoints == [server_a.url, closed_url, server_b.url]
     assert client.post("kv/range") == {"count": "1"}
     assert (server_a.requests, server_b.requests) == (
         [("kv/range", None, {"key": encode_field("a")}), ("kv/range", None, {})],
@@ -297,13 +289,13 @@ NO_LEASE = ErrorResponse.of(NOT_FOUND, "etcdserver: requested lease not found")
 
 @pytest.mark.parametrize("first_response", [GARBAGE, TIMED_OUT], ids=["invalid response", "timed out"])
 def test_non_idempotent_write_with_unknown_outcome_is_not_retried(
-    start: Start, dead_endpoint: str, files: Files, first_response: ErrorResponse
+    start: Start, closed_url: str, files: Files, first_response: ErrorResponse
 ) -> None:
     server_a, server_b = (
         start(auth__user__add=first_response, kv__put=first_response),
         start(auth__user__add={}, kv__put={}),
     )
-    client = Client([dead_endpoint, server_a.url, server_b.url], **files)
+    client = Client([closed_url, server_a.url, server_b.url], **files)
     with pytest.raises(OutcomeUnknown):
         client.post("auth/user/add")
     assert server_b.requests == []
@@ -312,11 +304,11 @@ def test_non_idempotent_write_with_unknown_outcome_is_not_retried(
 
 @pytest.mark.parametrize("first_response", [NO_LEADER, UNHEALTHY, None])
 def test_write_that_etcd_never_attempted_is_retried(
-    start: Start, dead_endpoint: str, files: Files, first_response: ErrorResponse | None
+    start: Start, closed_url: str, files: Files, first_response: ErrorResponse | None
 ) -> None:
     server_b = start(auth__user__add={"y": 1})
     client = Client(
-        [start(auth__user__add=first_response).url if first_response else dead_endpoint, server_b.url], **files
+        [start(auth__user__add=first_response).url if first_response else closed_url, server_b.url], **files
     )
     assert client.post("auth/user/add") == {"y": 1}
 
@@ -366,11 +358,11 @@ def test_revoking_a_missing_lease_succeeds(start: Start, files: Files) -> None:
         revoke_lease(Client([server_a.url], **files), "7")
 
 
-def test_unreachable_error_lists_every_endpoint(dead_endpoint: str, files: Files) -> None:
+def test_unreachable_error_lists_every_endpoint(closed_url: str, files: Files) -> None:
     with pytest.raises(
-        Unreachable, match=f"^no etcd member responded: {dead_endpoint}: .*refused; {dead_endpoint}: .*refused"
+        Unreachable, match=f"^no etcd member responded: {closed_url}: .*refused; {closed_url}: .*refused"
     ):
-        Client([dead_endpoint, dead_endpoint], **files).post("x")
+        Client([closed_url, closed_url], **files).post("x")
 
 
 def test_empty_endpoint_list_is_unreachable(files: Files) -> None:
@@ -399,17 +391,17 @@ def test_error_response_is_raised_without_failover(
     assert server_b.requests == [], "an error response is final"
 
 
-def test_no_leader_error_is_raised_when_no_member_can_serve(start: Start, dead_endpoint: str, files: Files) -> None:
+def test_no_leader_error_is_raised_when_no_member_can_serve(start: Start, closed_url: str, files: Files) -> None:
     server_a = start(x=NO_LEADER)
     with pytest.raises(Refused, match="no leader") as caught:
-        Client([dead_endpoint, server_a.url, dead_endpoint], **files).post("x")
+        Client([closed_url, server_a.url, closed_url], **files).post("x")
     assert caught.value.code == UNAVAILABLE
 
 
 @pytest.mark.parametrize("missing", ["ca", "certificate", "key"])
-def test_missing_tls_file_is_reported(dead_endpoint: str, files: Files, missing: str) -> None:
+def test_missing_tls_file_is_reported(closed_url: str, files: Files, missing: str) -> None:
     with pytest.raises(Unreachable, match="cannot read the etcd client certificates"):
-        Client([dead_endpoint], **(files | {missing: "/nowhere"})).post("x")
+        Client([closed_url], **(files | {missing: "/nowhere"})).post("x")
 
 
 def test_server_certificate_from_an_untrusted_ca_is_rejected(start: Start, files: Files) -> None:
@@ -500,8 +492,8 @@ def test_live_members_are_none_without_a_working_leader(
     assert live_members(Client([start(cluster__member__list=answer).url], **files)) == members
 
 
-def test_live_members_are_none_when_no_endpoint_responds(dead_endpoint: str, files: Files) -> None:
-    assert live_members(Client([dead_endpoint], **files)) is None
+def test_live_members_are_none_when_no_endpoint_responds(closed_url: str, files: Files) -> None:
+    assert live_members(Client([closed_url], **files)) is None
 
 
 def test_wrong_password_is_not_mistaken_for_a_missing_cluster(start: Start, files: Files) -> None:
@@ -622,7 +614,7 @@ def test_login_check_raises_errors_other_than_a_wrong_password(start: Start, fil
 # Health
 
 
-def test_health_reading_covers_status_members_alarms_and_auth(start: Start, dead_endpoint: str, files: Files) -> None:
+def test_health_reading_covers_status_members_alarms_and_auth(start: Start, closed_url: str, files: Files) -> None:
     server_a = start(
         auth__authenticate=login,
         maintenance__status=STATUS,
@@ -630,10 +622,10 @@ def test_health_reading_covers_status_members_alarms_and_auth(start: Start, dead
         maintenance__alarm={},
         auth__user__list=ErrorResponse.of(INVALID_ARGUMENT, "etcdserver: user name is empty"),
     )
-    clients = {url: Client([url], **files, user="root", password="right") for url in (dead_endpoint, server_a.url)}
+    clients = {url: Client([url], **files, user="root", password="right") for url in (closed_url, server_a.url)}
     reading = health.read(clients, Client([server_a.url], **files))
     assert isinstance(reading.answers[server_a.url], Status)
-    assert "no etcd member responded" in str(reading.answers[dead_endpoint])
+    assert "no etcd member responded" in str(reading.answers[closed_url])
     assert (reading.members, reading.alarms, reading.open_door, reading.error) == (PARSED, [], False, "")
     assert server_a.requests[-1][:2] == ("auth/user/list", None)
     server_a.answers["auth/user/list"] = {"users": ["root"]}
@@ -642,6 +634,6 @@ def test_health_reading_covers_status_members_alarms_and_auth(start: Start, dead
     assert "permission denied" in health.read(clients, Client([server_a.url], **files)).error
 
 
-def test_health_reading_has_an_error_when_no_endpoint_responds(dead_endpoint: str, files: Files) -> None:
-    reading = health.read({dead_endpoint: Client([dead_endpoint], **files)}, Client([dead_endpoint], **files))
+def test_health_reading_has_an_error_when_no_endpoint_responds(closed_url: str, files: Files) -> None:
+    reading = health.read({closed_url: Client([closed_url], **files)}, Client([closed_url], **files))
     assert "no etcd member responded" in reading.error

@@ -106,13 +106,6 @@ def impostor(certificates: Path) -> Iterator[str]:
     yield from _serve(certificates / "other")
 
 
-@pytest.fixture
-def closed_url() -> str:
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        return f"https://127.0.0.1:{free.getsockname()[1]}"
-
-
 def _client(urls: list[str], certificates: Path, ca: str = "good") -> Client:
     return Client(urls, ca_path=str(certificates / f"{ca}.crt"), username="patroni", password="s3cret")
 
