@@ -12,6 +12,7 @@ import subprocess
 import threading
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -19,7 +20,6 @@ import pytest
 import yaml
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import apply as kube_apply
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import Apply, Outcome
 from tests.integration.conftest import BIN_DIRECTORY, ROOT
@@ -216,7 +216,7 @@ def test_interrupted_run_leaves_no_orphaned_objects(
         return apply(self, path, payload, **options)
 
     monkeypatch.setattr(Apply, "_apply", interrupt)
-    monkeypatch.setattr(kube_apply, "_CONCURRENCY", 1)
+    monkeypatch.setattr(kube, "map_concurrently", partial(kube.map_concurrently, workers=1))
     service = manifest("Service", "half", "default", spec={"ports": [{"port": 80}]})
     with pytest.raises(KeyboardInterrupt):
         run(service, config("other-half", "default"))
