@@ -30,7 +30,8 @@ scenarios:
   rabbitmq: {minutes: 25}
   reboot: {minutes: 35, mirror: *full}
   redis: {minutes: 10}
-  rotation: {minutes: 34}
+  rotation: {}
+  rotation_lost_host: {}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {minutes: 33, mirror: *full}
   site_faults: {minutes: 26, mirror: *full}
