@@ -19,6 +19,7 @@ from typing import Any
 from .._host import directories
 from .._host.run import run
 from .._host.wait import until
+from . import expiry
 
 BASE = Path("/etc/holdfast")
 
@@ -84,7 +85,7 @@ def _check_served(request: TrustCheck, files: Mapping[str, Path], base: Path) ->
     """Return the files and ports of this host that still have a certificate from a CA other than the current one."""
     problems = [
         f"{leaf}: was issued by another CA, and no service renews it; delete it if it is no longer needed"
-        for leaf in leaves(base)
+        for leaf in expiry.certificates(base / "pki")
         if not _verifies(["-partial_chain", "-trusted", str(files["issuer"])], leaf)
     ]
     return problems + [
@@ -112,11 +113,6 @@ def _check_rejected(request: TrustCheck, files: Mapping[str, Path], base: Path) 
 def bundles(base: Path) -> list[Path]:
     """Return the paths of the CA bundles."""
     return [base / "ca.crt", *sorted(base.glob("pki/*/ca.crt"))]
-
-
-def leaves(base: Path) -> list[Path]:
-    """Return the paths of the leaf certificates."""
-    return sorted(path for path in base.glob("pki/*/*.crt") if path.name != "ca.crt")
 
 
 def trusts(bundle: Path, chain: Path) -> bool:

@@ -154,3 +154,14 @@ def test_host_without_a_ca_file_does_not_trust_the_new_ca(tmp_path: Path) -> Non
         (), {"probe": NEW.leaf, "current": NEW.leaf, "stranger": OTHER.leaf}, NEW.intermediate.certificate
     )
     assert check("accepted", probed, 0, tmp_path) == [f"{tmp_path}/ca.crt: does not trust the new CA"]
+
+
+def test_linked_certificate_is_checked_until_its_service_is_uninstalled(tmp_path: Path) -> None:
+    base = host(tmp_path / "etc", NEW.root.certificate, NEW.leaf)
+    target, link = tmp_path / "node.crt", base / "pki/db/node.crt"
+    target.write_text(OLD.leaf)
+    link.symlink_to(target)
+    request = TrustCheck((), {"current": NEW.leaf}, NEW.intermediate.certificate)
+    assert [problem.partition(":")[0] for problem in check("served", request, 0, base)] == [str(link)]
+    target.unlink()
+    assert check("served", request, 0, base) == []
