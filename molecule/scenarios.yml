@@ -19,7 +19,7 @@ scenarios:
   kubernetes_control_plane: {minutes: 11, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
-  logs: {minutes: 15, mirror: *logs}
+  logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
   operations: {minutes: 27, mirror: *full}
@@ -28,13 +28,13 @@ scenarios:
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 25}
-  reboot: {minutes: 35, mirror: *full}
+  reboot: {minutes: 21, mirror: *full}
   redis: {minutes: 10}
-  rotation: {}
-  rotation_lost_host: {}
+  rotation: {minutes: 11}
+  rotation_lost_host: {minutes: 13}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
-  site: {minutes: 33, mirror: *full}
-  site_faults: {minutes: 26, mirror: *full}
+  site: {minutes: 22, mirror: *full}
+  site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 23}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
