@@ -34,6 +34,7 @@ scenarios:
   rotation_lost_host: {minutes: 13}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {minutes: 22, mirror: *full}
+  site_check_mode: {mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 23}
   takeover: {minutes: 11}

@@ -18,6 +18,8 @@ from tests.lab.machine import LabError
 from tests.tiers import plan, report, runner, steps
 
 TIERS = ("fast", "default", "ci", "changed", "everything", "lint", "sanity", "unit", "integration", "molecule")
+#: What `make molecule` runs by default.
+SITE_SCENARIOS = ("site", "site_check_mode", "site_faults")
 
 
 def parse(argv: Sequence[str]) -> argparse.Namespace:
@@ -42,7 +44,7 @@ def planned(options: argparse.Namespace) -> list[steps.Step]:
             print(*changed.explain(affected), sep="\n")
             return plan.changed(list(affected.scenarios), list(affected.integration), lab)
         case "molecule":
-            usual = scenarios.load() if os.environ.get("HOLDFAST_TEST_FULL") else ["site", "site_faults"]
+            usual = scenarios.load() if os.environ.get("HOLDFAST_TEST_FULL") else SITE_SCENARIOS
             return plan.molecule(options.scenario.replace(",", " ").split() or list(usual), lab, options.arguments)
         case "integration":
             return [steps.integration(options.arguments, lab=options.lab)]
