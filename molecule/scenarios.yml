@@ -23,6 +23,7 @@ scenarios:
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
   operations: {minutes: 27, mirror: *full}
+  operations_maintenance: {mirror: *full}
   postgresql: {minutes: 26}
   postgresql_maintenance: {minutes: 13}
   postgresql_upgrade: {minutes: 13}

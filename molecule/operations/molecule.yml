@@ -1,5 +1,5 @@
 ---
-# The site `full`, operated with the `holdfast` command: status, backup list, connect, switchover and restart.
+# The site `full`, inspected with the `holdfast` command: status, backup list and connect, also during an outage.
 scenario:
   name: operations
   test_sequence: [create, prepare, converge, side_effect, verify, destroy]

@@ -1,5 +1,5 @@
 ---
-# Reboots of the site `full` with the `holdfast` command: refusals, and an interrupted rolling reboot under writes.
+# An interrupted rolling reboot of the site `full` under writes.
 scenario:
   name: reboot
   test_sequence: [create, prepare, converge, side_effect, verify, destroy]
