@@ -22,20 +22,20 @@ scenarios:
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
-  operations: {minutes: 27, mirror: *full}
-  operations_maintenance: {mirror: *full}
-  postgresql: {minutes: 26}
+  operations: {minutes: 11, mirror: *full}
+  operations_maintenance: {minutes: 16, mirror: *full}
+  postgresql: {minutes: 15}
   postgresql_maintenance: {minutes: 13}
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
-  rabbitmq: {minutes: 25}
+  rabbitmq: {minutes: 13}
   reboot: {minutes: 21, mirror: *full}
   redis: {minutes: 10}
   rotation: {minutes: 11}
   rotation_lost_host: {minutes: 13}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
-  site: {minutes: 22, mirror: *full}
-  site_check_mode: {mirror: *full}
+  site: {minutes: 15, mirror: *full}
+  site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 23}
   takeover: {minutes: 11}
