@@ -29,7 +29,7 @@ scenarios:
   postgresql_upgrade: {minutes: 13}
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 13}
-  reboot: {minutes: 21, mirror: *full}
+  reboot: {minutes: 22, mirror: *full}
   redis: {minutes: 10}
   rotation: {minutes: 11}
   rotation_lost_host: {minutes: 13}
@@ -37,7 +37,7 @@ scenarios:
   site: {minutes: 15, mirror: *full}
   site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
-  smoke: {minutes: 23}
+  smoke: {minutes: 14}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
 
