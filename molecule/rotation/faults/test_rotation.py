@@ -19,19 +19,24 @@ from tests.rotations import JOURNALED, PHASES, PLAYBOOK, Point, within
 
 WRITER = "app-c1"
 ALL_SECRETS = (*INTERNAL, APP)
+#: These cover the same strategies, without the two one-minute waits for etcd's tokens to expire.
+WITHOUT_ETCD = tuple(secret for secret in ALL_SECRETS if "etcd" not in secret)
 
 
-@pytest.mark.smoke
+@pytest.mark.parametrize(
+    "secrets",
+    [pytest.param(WITHOUT_ETCD, id="without_etcd", marks=pytest.mark.smoke), pytest.param(ALL_SECRETS, id="all")],
+)
 def test_all_strategies_rotate_while_two_hosts_write(
-    rotation: Rotation, lab: RunningLab, capsys: pytest.CaptureFixture[str]
+    rotation: Rotation, lab: RunningLab, secrets: Sequence[str], capsys: pytest.CaptureFixture[str]
 ) -> None:
-    before = rotation.current_credentials(*ALL_SECRETS)
+    before = rotation.current_credentials(*secrets)
     with rotation.clients("rotation") as entries:
         started = time.monotonic()
-        result = lab.play(PLAYBOOK, *rotation.options(",".join(ALL_SECRETS)), "--diff", "-vvv")
+        result = lab.play(PLAYBOOK, *rotation.options(",".join(secrets)), "--diff", "-vvv")
         seconds = time.monotonic() - started
     assert result.returncode == 0, result.stdout[-3000:]
-    after = rotation.current_credentials(*ALL_SECRETS)
+    after = rotation.current_credentials(*secrets)
     rotation.assert_rotated(before, after)
     for _, password in (*before.values(), *after.values()):
         assert password not in result.stdout + result.stderr
@@ -39,7 +44,7 @@ def test_all_strategies_rotate_while_two_hosts_write(
     assert check.returncode == 0
     assert " changed " not in check.stdout.partition("\nservice ")[0], check.stdout
     with capsys.disabled():
-        print(f"\n{len(ALL_SECRETS)} credentials in {seconds:.1f} s, {len(entries)} operations, none failed")
+        print(f"\n{len(secrets)} credentials in {seconds:.1f} s, {len(entries)} operations, none failed")
 
 
 def test_killed_rotation_resumes(rotation: Rotation) -> None:
