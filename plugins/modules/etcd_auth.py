@@ -96,8 +96,11 @@ steps:
   returned: always
 """
 
+from pathlib import Path
+
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._cluster import check_mode
 from ..module_utils._etcd import auth as rules
 from ..module_utils._etcd.client import ACCESS, Unreachable, create_client
 from ..module_utils._host.run import Failed
@@ -145,7 +148,9 @@ def main() -> None:
         except Unreachable as error:
             if not module.check_mode:
                 raise
-            module.warn(f"etcd does not respond, so all users and roles are reported as changes: {error}")
+            # Before the first deployment, the host has no certificate and no member listens.
+            if Path(params["certificate"]).exists() or check_mode.is_listening(params["endpoints"]):
+                module.warn(f"etcd does not respond, so all users and roles are reported as changes: {error}")
             actual = rules.Actual()
         steps = rules.plan(actual, users)
         if not module.check_mode:

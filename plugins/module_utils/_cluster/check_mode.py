@@ -15,6 +15,11 @@ from .._host.run import Failed
 MAX_WAIT = 60
 
 
+def is_listening(urls: Iterable[str]) -> bool:
+    """Return whether any of the URLs accepts a connection."""
+    return any(ports.is_open(url.hostname or "", url.port or 443) for url in map(urlsplit, urls))
+
+
 def cluster_exists(
     service: str, urls: Iterable[str], probe: Callable[[float], bool], timeout: float, warn: Callable[[str], None]
 ) -> bool:
@@ -23,7 +28,7 @@ def cluster_exists(
     probe: waits up to the given seconds to find out whether the cluster exists, and raises Failed otherwise.
     That is not an error here, because a real run may first start members or replace their credentials.
     """
-    if not any(ports.is_open(url.hostname or "", url.port or 443) for url in map(urlsplit, urls)):
+    if not is_listening(urls):
         warn(f"{service} is not running on any member yet; everything is reported as a change")
         return False
     try:

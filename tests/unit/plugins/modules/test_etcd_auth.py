@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check mode warns about an etcd cluster that it cannot read, but not about one that was never deployed."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+MODULE = "ansible_collections.holdfast.platform.plugins.modules.etcd_auth"
+
+
+@pytest.mark.parametrize(
+    ("has_certificate", "listening", "warns"),
+    [
+        pytest.param(False, False, False, id="first deployment"),
+        pytest.param(True, False, True, id="all members down"),
+        pytest.param(False, True, True, id="new member of a running cluster"),
+    ],
+)
+def test_check_mode_warning(has_certificate, listening, warns, *, serve, closed_url, certificate, tmp_path):
+    files = dict.fromkeys(("ca", "certificate", "key"), str(certificate if has_certificate else tmp_path / "missing"))
+    options = {**files, "endpoints": [serve({}).url if listening else closed_url], "password": "swordfish"}
+    done = subprocess.run(
+        [sys.executable, "-m", MODULE],
+        input=json.dumps({"ANSIBLE_MODULE_ARGS": {**options, "_ansible_check_mode": True}}),
+        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)},
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+    result = json.loads(done.stdout)
+    assert "enable authentication" in result["steps"]
+    assert ("etcd does not respond" in str(result.get("warnings"))) is warns
