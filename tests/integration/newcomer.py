@@ -8,6 +8,7 @@ The machines are lab hosts, and the user knows only their addresses. The lab add
 - root on each host accepts the user's key or has a password, as a hosting provider would set it up;
 - the hosts install packages from the lab's cache;
 - the hosts are containers that share a kernel, so the lab's settings for that (CONTAINERS) are added to the page's;
+- the hosts share one disk with other labs, so backup quotas are smaller;
 - the page clones this checkout, including uncommitted changes.
 """
 
@@ -178,6 +179,7 @@ def newcomer(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Newcomer]:
             **{address: lab.address(host) for address, host in HOSTS.items()},
             "198.51.100.20": ", ".join(lab.evaluate("site_admin")),
             "ssh-ed25519 AAAA... ada@laptop": (home / ".ssh/id_ed25519.pub").read_text(encoding="utf-8").strip(),
+            "backup_store_quota: 5G": "backup_store_quota: 1G",
             "git clone <this repository> holdfast": f"ln -s {ROOT} holdfast",
         }.items():
             assert text in page

@@ -64,6 +64,7 @@ def user() -> Iterator[Newcomer]:
         for text, own in {
             **{address: lab.address(host) for address, host in HOSTS.items()},
             "198.51.100.20": ",".join(lab.evaluate("site_admin")),
+            "--services redis": "--services redis --backup-quota 1G",  # the hosts share one disk with other labs
             "<URL of this repository>": f"file://{home}/source",
         }.items():
             assert text in page
