@@ -113,7 +113,7 @@ def serve(certificate: Path) -> Iterator[Callable[[dict[str, tuple[int, bytes]]]
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(certificate)
         httpd.socket = context.wrap_socket(httpd.socket, server_side=True)
-        threading.Thread(target=httpd.serve_forever, daemon=True).start()
+        threading.Thread(target=httpd.serve_forever, args=(0.01,), daemon=True).start()
         running.append(httpd)
         server.url = f"https://127.0.0.1:{httpd.server_address[1]}"
         return server

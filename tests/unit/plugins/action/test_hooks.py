@@ -140,7 +140,7 @@ def ledger(tmp_path: Path, certificate: Path) -> Iterator[Ledger]:
     for name, server in servers.items():
         server.socket = context.wrap_socket(server.socket, server_side=True)
         cluster.ports[name] = server.server_address[1]
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
     yield cluster
     for server in servers.values():
         server.shutdown()

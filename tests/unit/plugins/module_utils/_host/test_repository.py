@@ -56,7 +56,7 @@ def published(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, d
         (root / "page.html").write_text("<html>Log in to the proxy</html>", encoding="utf-8")
         subprocess.run(["gpgconf", "--homedir", home, "--kill", "gpg-agent"], check=True)
     server = ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=str(root)))
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
     yield f"http://127.0.0.1:{server.server_address[1]}", fingerprints
     server.shutdown()
     server.server_close()
