@@ -30,14 +30,14 @@ scenarios:
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 13}
   reboot: {minutes: 22, mirror: *full}
-  redis: {minutes: 10}
-  rotation: {minutes: 11}
+  redis: {minutes: 6}
+  rotation: {minutes: 15}
   rotation_lost_host: {minutes: 13}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {minutes: 15, mirror: *full}
   site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
-  smoke: {minutes: 14}
+  smoke: {minutes: 12}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
 
