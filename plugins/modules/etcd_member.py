@@ -64,7 +64,7 @@ options:
     default: etcd.service
   timeout:
     version_added: 0.2.0
-    description: Seconds to wait for a learner to catch up.
+    description: Seconds to wait for a learner to catch up, and then for the promoted member to respond.
     type: int
     default: 120
 """
@@ -155,6 +155,7 @@ def ensure_member(module: AnsibleModule, client: Client) -> dict[str, Any]:
             if membership == rules.JOINABLE:
                 join(module, client, identity, live or [])
             rules.promote(client, identity, params["timeout"])
+            rules.wait_until_serving(client, identity, params["timeout"])
     return {
         "changed": membership in actionable,
         "standing": membership,

@@ -230,6 +230,24 @@ def promote(client: Client, identity: Identity, seconds: float, pause: float = 0
         )
 
 
+def wait_until_serving(client: Client, identity: Identity, seconds: float, pause: float = 0.5) -> None:
+    """Wait until a new member responds to clients, which the next join requires. Raises Failed after `seconds`.
+
+    A learner can be promoted before it has published its client URLs. If that request is lost, etcd repeats it only
+    after several election timeouts.
+    """
+
+    def problem() -> str:
+        own = find_member(identity.name, identity.peer_url, live_members(client) or ())
+        response = client.statuses([own])[own.id] if own else "no member with a leader lists it"
+        return "" if isinstance(response, Status) else response
+
+    if reason := until(problem, seconds, pause):
+        raise Failed(
+            f"{identity.name} joined, but does not respond after {seconds:g} s: {reason}; see journalctl -u etcd"
+        )
+
+
 def leave(client: Client, name: str, peer_url: str | None, *, act: bool) -> tuple[bool, str]:
     """Remove a member. Returns whether it was a member, and the new leader (empty if it was not the leader).
 

@@ -45,7 +45,13 @@ from ansible_collections.holdfast.platform.plugins.module_utils._etcd.client imp
     encode_field,
     revoke_lease,
 )
-from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import Identity, live_members, promote
+from ansible_collections.holdfast.platform.plugins.module_utils._etcd.member import (
+    Identity,
+    live_members,
+    promote,
+    wait_until_serving,
+)
+from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._host.wait import Clock
 
 
@@ -348,6 +354,20 @@ def test_learner_promotion_is_sent_to_the_leader(start: Start, files: Files) -> 
     promote(Client([other.url, leader.url], **files), Identity("c", "https://10.0.3.11:2380"), 0)
     assert leader.requests == [("cluster/member/promote", None, {"ID": "3"})]
     assert [path for path, _, _ in other.requests] == ["cluster/member/list", "maintenance/status"]
+
+
+def test_a_join_ends_only_when_the_promoted_member_responds(start: Start, files: Files) -> None:
+    status = {"header": {"member_id": "3"}, "leader": "2", "version": "3.5.16"}
+    identity, joined = Identity("c", "https://10.0.3.11:2380"), start(maintenance__status=NO_LEADER)
+    entry: dict[str, Any] = {"ID": "3", "peerURLs": [identity.peer_url]}
+    client = Client([start(cluster__member__list={"members": [entry]}).url], **files)
+    with pytest.raises(Failed, match="c joined, but does not respond after 0 s: it never started"):
+        wait_until_serving(client, identity, 0)
+    entry.update(name="c", clientURLs=[joined.url])
+    with pytest.raises(Failed, match=r"c joined, but does not respond after 0 s: .*no leader"):
+        wait_until_serving(client, identity, 0)
+    joined.answers["maintenance/status"] = status
+    wait_until_serving(client, identity, 0)
 
 
 def test_revoking_a_missing_lease_succeeds(start: Start, files: Files) -> None:
