@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Faults that a cluster survives: a backup store outage, a killed restore and a full database."""
+"""Faults that a cluster survives: a backup store or member outage, a killed restore and a full database."""
 
 from __future__ import annotations
 
@@ -63,6 +63,24 @@ def test_backup_reaches_other_store_when_one_is_down(etcd: Etcd) -> None:
         assert "repository backup-a1:" not in verify_run.stdout
     finally:
         etcd.lab.run("backup-b1", "systemctl start holdfast-backup-store")
+
+
+def test_backup_is_taken_while_a_member_is_down(etcd: Etcd) -> None:
+    leader = etcd.leader()
+    follower = next(host for host in MEMBERS if host != leader)
+    etcd.lab.run(follower, "systemctl stop etcd")
+    try:
+        assert f"{follower}: " in assert_succeeded(etcd.play("backup"))
+        first = etcd.record("backup")
+        assert first["outcome"] == "succeeded"
+        etcd.lab.stop(follower)
+        assert etcd.play("backup").returncode == 4
+        second = etcd.record("backup")
+        assert (second["outcome"], second["unreachable"]) == ("succeeded", [follower])
+        assert second["figures"]["copies"] != first["figures"]["copies"]
+    finally:
+        etcd.lab.start(follower)
+        etcd.lab.run(follower, "systemctl start etcd")
 
 
 def test_killed_restore_can_be_rerun_without_data_loss(etcd: Etcd) -> None:
