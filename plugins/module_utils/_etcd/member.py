@@ -230,7 +230,7 @@ def promote(client: Client, identity: Identity, seconds: float, pause: float = 0
         )
 
 
-def wait_until_serving(client: Client, identity: Identity, seconds: float, pause: float = 0.5) -> None:
+def wait_until_serving(client: Client, identity: Identity, seconds: float) -> None:
     """Wait until a new member responds to clients, which the next join requires. Raises Failed after `seconds`.
 
     A learner can be promoted before it has published its client URLs. If that request is lost, etcd repeats it only
@@ -242,7 +242,7 @@ def wait_until_serving(client: Client, identity: Identity, seconds: float, pause
         response = client.statuses([own])[own.id] if own else "no member with a leader lists it"
         return "" if isinstance(response, Status) else response
 
-    if reason := until(problem, seconds, pause):
+    if reason := until(problem, seconds, 0.5):
         raise Failed(
             f"{identity.name} joined, but does not respond after {seconds:g} s: {reason}; see journalctl -u etcd"
         )
