@@ -182,7 +182,9 @@ def reconcile(
     access = Access(given["members"], given["ca"], given["tokens"])
     probe = partial(bootstrap.cluster_exists, access)
     if check:
-        exists = check_mode.cluster_exists("Consul", given["members"].values(), probe, given["timeout"], warn)
+        exists = check_mode.cluster_exists(
+            "Consul", given["members"].values(), probe, ca=given["ca"], timeout=given["timeout"], warn=warn
+        )
     else:
         exists = probe(given["timeout"])
     if not exists:

@@ -182,7 +182,9 @@ def reconcile(given: dict[str, Any], warn: Callable[[str], None], *, check: bool
     client = elasticsearch.create_client(given)
     probe = partial(bootstrap.cluster_exists, client)
     if check:
-        formed = check_mode.cluster_exists("Elasticsearch", client.urls, probe, given["timeout"], warn)
+        formed = check_mode.cluster_exists(
+            "Elasticsearch", client.urls, probe, ca=given["ca"], timeout=given["timeout"], warn=warn
+        )
     else:
         formed = probe(given["timeout"])
     reset_users: list[str] = []

@@ -96,8 +96,6 @@ steps:
   returned: always
 """
 
-from pathlib import Path
-
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._cluster import check_mode
@@ -148,9 +146,10 @@ def main() -> None:
         except Unreachable as error:
             if not module.check_mode:
                 raise
-            # Before the first deployment, the host has no certificate and no member listens.
-            if Path(params["certificate"]).exists() or check_mode.is_listening(params["endpoints"]):
-                module.warn(f"etcd does not respond, so all users and roles are reported as changes: {error}")
+            if check_mode.is_listening(params["endpoints"]):
+                check_mode.warn_unreadable("etcd", error, module.warn)
+            else:
+                check_mode.warn_if_deployed("etcd", params["ca"], module.warn)
             actual = rules.Actual()
         steps = rules.plan(actual, users)
         if not module.check_mode:

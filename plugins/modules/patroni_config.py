@@ -142,8 +142,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._cluster import check_mode, guard_spec, refusals
 from ..module_utils._cluster import guard as cluster_guard
-from ..module_utils._cluster import guard_spec, refusals
 from ..module_utils._etcd.lock import create_lock
 from ..module_utils._host.run import Failed
 from ..module_utils._postgresql import guard, patroni, patroni_restart
@@ -213,7 +213,7 @@ def main() -> None:
     except (UnreachableError, FailedError, NotConvergedError) as error:
         module.fail_json(msg=f"the dynamic configuration could not be reconciled: {error}")
     if outcome.url is None:
-        module.warn("nothing is running at any of the addresses yet; the entire configuration is reported as a change")
+        check_mode.warn_if_deployed("Patroni", module.params["ca_path"], module.warn)
     result = {
         "changed": bool(outcome.plan.changes or restarts),
         "restarts": restarts,

@@ -159,6 +159,7 @@ statements:
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._cluster import check_mode
 from ..module_utils._postgresql import driver, pool, reconcile
 from ..module_utils._postgresql import load as server
 from ..module_utils._postgresql.model import EMPTY_SERVER, DesiredError, parse
@@ -213,7 +214,7 @@ def main() -> None:
             module.fail_json(msg=f"pool_user: {pool_user} is not declared; declare it under roles, with a password")
         desired = parse(params["databases"], params["roles"], params["grants"])
         if module.check_mode and (driver.connect is None or not server.is_listening(params["hosts"], params["port"])):
-            module.warn("PostgreSQL is not running on these hosts yet; everything is reported as a change")
+            check_mode.warn_if_deployed("PostgreSQL", params["ca_path"], module.warn)
             statements = plan(EMPTY_SERVER, desired) + (pool.plan([], pool_user) if pool_user else [])
         else:
             driver.require(module)

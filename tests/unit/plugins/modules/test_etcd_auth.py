@@ -36,4 +36,4 @@ def test_check_mode_warning(has_certificate, listening, warns, *, serve, closed_
     )
     result = json.loads(done.stdout)
     assert "enable authentication" in result["steps"]
-    assert ("etcd does not respond" in str(result.get("warnings"))) is warns
+    assert ("everything is reported as a change" in str(result.get("warnings"))) is warns

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import socket
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -24,10 +25,18 @@ def no_quorum(seconds: float) -> bool:
     raise Failed(f"no leader after {seconds:g} s")
 
 
-def test_a_cluster_that_is_not_deployed_is_not_waited_for(closed_url: str) -> None:
+@pytest.mark.parametrize("deployed", [True, False])
+def test_a_cluster_that_is_not_running_is_reported_only_if_deployed(
+    closed_url: str, tmp_path: Path, *, deployed: bool
+) -> None:
+    ca = tmp_path / "ca.crt"
+    if deployed:
+        ca.touch()
     warnings: list[str] = []
-    assert not check_mode.cluster_exists("Consul", [closed_url], no_quorum, 120, warnings.append)
-    assert warnings == ["Consul is not running on any member yet; everything is reported as a change"]
+    assert not check_mode.cluster_exists(
+        "Consul", [closed_url], no_quorum, ca=str(ca), timeout=120, warn=warnings.append
+    )
+    assert warnings == ["Consul is not running on any member, so everything is reported as a change"] * deployed
 
 
 @pytest.mark.parametrize(("timeout", "waited"), [(120, 60), (5, 5)])
@@ -35,7 +44,9 @@ def test_an_unreadable_cluster_is_waited_for_and_reported(
     closed_url: str, running: str, timeout: int, waited: int
 ) -> None:
     warnings: list[str] = []
-    assert not check_mode.cluster_exists("Consul", [closed_url, running], no_quorum, timeout, warnings.append)
+    assert not check_mode.cluster_exists(
+        "Consul", [closed_url, running], no_quorum, ca="missing", timeout=timeout, warn=warnings.append
+    )
     assert warnings == [
         f"cannot read the current state of Consul, so everything is reported as a change: no leader after {waited} s"
     ]
@@ -44,5 +55,10 @@ def test_an_unreadable_cluster_is_waited_for_and_reported(
 @pytest.mark.parametrize("exists", [True, False])
 def test_a_readable_cluster_gives_no_warning(running: str, *, exists: bool) -> None:
     warnings: list[str] = []
-    assert check_mode.cluster_exists("Consul", [running], lambda _: exists, 120, warnings.append) is exists
+    assert (
+        check_mode.cluster_exists(
+            "Consul", [running], lambda _: exists, ca="missing", timeout=120, warn=warnings.append
+        )
+        is exists
+    )
     assert not warnings
