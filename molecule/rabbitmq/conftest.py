@@ -54,8 +54,11 @@ class Cluster(RabbitMQ):
 
 @pytest.fixture(scope="session")
 def rabbitmq(lab: RunningLab) -> Cluster:
-    cluster = Cluster(lab)
-    # The administrator has permissions only in Holdfast's own virtual host, so grant those that the tests need.
+    return Cluster(lab)
+
+
+@pytest.fixture(autouse=True)
+def _administrator_permissions(rabbitmq: Cluster) -> None:
+    """Let the administrators use the tests' virtual host. A test that bootstraps a new cluster loses the grants."""
     for user in ("holdfast", "holdfast_b"):
-        cluster.api(MEMBERS[0], f"/permissions/app/{user}", "PUT", {"configure": ".*", "write": ".*", "read": ".*"})
-    return cluster
+        rabbitmq.api(MEMBERS[0], f"/permissions/app/{user}", "PUT", {"configure": ".*", "write": ".*", "read": ".*"})
