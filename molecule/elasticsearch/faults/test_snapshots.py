@@ -102,6 +102,24 @@ def test_a_snapshot_waits_for_an_unassigned_primary_shard(client: Client) -> Non
         client.request_member(member, "/orders-away", method="DELETE")
 
 
+def test_a_snapshot_is_taken_while_the_first_host_is_down(search: Search) -> None:
+    def latest() -> dict[str, str]:
+        return dict(search.admin_get("/_snapshot/shared/*?order=desc&size=1", MEMBERS[1])["snapshots"][0])
+
+    search.wait_healthy()
+    before = latest()
+    search.lab.stop(MEMBERS[0])
+    try:
+        result = search.play("backup")
+        assert result.returncode == 4, result.stdout[-3000:]
+        after = latest()
+        assert after["snapshot"] != before["snapshot"], result.stdout[-3000:]
+        assert after["state"] == "SUCCESS"
+    finally:
+        search.lab.start(MEMBERS[0])
+        search.wait_healthy()
+
+
 def test_the_timer_takes_snapshots_only_on_the_master(search: Search) -> None:
     unit = "holdfast-backup-elasticsearch.service"
     command = f"systemctl start {unit} && journalctl -o cat -n 4 -u {unit}"
