@@ -58,6 +58,13 @@ options:
   hosts_since:
     description: Unix timestamp. Later connections from O(hosts) are ignored. Required for Elasticsearch.
     type: float
+  ignore:
+    description:
+      - For Elasticsearch, connections that are known to use other credentials, each as a source and a destination,
+        such as V(10.0.9.1:4001 10.0.0.1:9200).
+    type: list
+    elements: str
+    default: []
   members:
     description:
       - Base URL of each member's API by member name, or C(host:port) for Redis.
@@ -138,6 +145,7 @@ def main() -> None:
             "since": {"type": "dict"},
             "hosts": {"type": "list", "elements": "str"},
             "hosts_since": {"type": "float"},
+            "ignore": {"type": "list", "elements": "str", "default": []},
             "members": {"type": "dict"},
             "ca": {"type": "path"},
             "user": {"type": "str"},

@@ -34,11 +34,14 @@ def _client_address(connection: Mapping[str, Any]) -> str:
     return "" if is_metrics and source == _host(connection.get("local_address", "")) else source
 
 
-def opened_before(stats: Mapping[str, Any], hosts: Collection[str], cutoff: float) -> list[str]:
+def opened_before(
+    stats: Mapping[str, Any], hosts: Collection[str], cutoff: float, ignore: Collection[str] = ()
+) -> list[str]:
     """Describe the open connections from these addresses that were opened before a Unix timestamp.
 
-    stats: the response of `_nodes/stats/http`.
+    stats: the response of `_nodes/stats/http`. ignore: connections to omit, each as `source destination`.
     """
+    ignored = {tuple(entry.split()) for entry in ignore}
     return sorted(
         f"{connection['remote_address']} at {node['name']} ({connection.get('agent') or 'no name'})"
         for node in stats["nodes"].values()
@@ -46,6 +49,7 @@ def opened_before(stats: Mapping[str, Any], hosts: Collection[str], cutoff: floa
         if "closed_time_millis" not in connection
         and connection["opened_time_millis"] / 1000 < cutoff
         and _client_address(connection) in hosts
+        and (connection["remote_address"], connection["local_address"]) not in ignored
     )
 
 
@@ -53,7 +57,7 @@ def _watch(params: Mapping[str, Any], timeout: int) -> Poll:
     client, now = create_client(params), time.time()
 
     def old_connections(cutoff: float) -> list[str]:
-        return opened_before(read(client, "/_nodes/stats/http"), params["hosts"], cutoff)
+        return opened_before(read(client, "/_nodes/stats/http"), params["hosts"], cutoff, params["ignore"])
 
     if timeout:
         until(lambda: old_connections(now), min(SWITCH_GRACE, timeout), 1)

@@ -52,18 +52,34 @@
   vars:
     __elasticsearch_new: "{{ lookup('holdfast.platform.credentials', __elasticsearch_own_credentials, phase='verified', version='next') }}"
 
+# The site's own clients never close their connections, and do not use an application's password.
+# `run_once` would abort the run at the first unreachable host. Without an answer, the next task waits for all connections of that host.
+- name: List the open connections on the hosts of the site's own clients
+  ansible.builtin.command:
+    argv: [ss, --no-header, --tcp, --numeric, --processes, state, established, "dport = :{{ lookup('holdfast.platform.port', 'elasticsearch', 'http') }}"]
+  loop: "{{ __elasticsearch_own_clients | selectattr('address', 'in', __elasticsearch_draining.hosts) | map(attribute='name') | unique }}"
+  delegate_to: "{{ item }}"
+  when: inventory_hostname == ansible_play_hosts[0]
+  changed_when: false
+  failed_when: false
+  check_mode: false
+  ignore_unreachable: true
+  any_errors_fatal: false
+  register: __elasticsearch_sockets
+
 - name: Wait for old client connections to close
   holdfast.platform.drain_connections:
     service: elasticsearch
     hosts: "{{ __elasticsearch_draining.hosts }}"
     hosts_since: "{{ __elasticsearch_draining.since }}"
+    ignore: >-
+      {{ __elasticsearch_sockets.results | default([]) | map(attribute='stdout', default='') | join(' ')
+      | regex_findall('([^ ]+ +[^ ]+) +users:[(][(]"(?:' ~ __elasticsearch_own_processes ~ ')"') }}
     timeout: "{{ elasticsearch_rotation_drain | holdfast.platform.typed('elasticsearch_rotation_drain') }}"
   module_defaults:
     holdfast.platform.drain_connections: "{{ __elasticsearch_access }}"
   when: __elasticsearch_draining.hosts | length > 0
   run_once: true
-  vars:
-    __elasticsearch_draining: "{{ lookup('holdfast.platform.accounts', 'elasticsearch', elasticsearch_users, drained=true) }}"
 
 - name: Check that the old internal passwords are rejected
   holdfast.platform.credentials:

@@ -179,6 +179,12 @@ __elasticsearch_objects:
 __elasticsearch_state: >-
   {{ __elasticsearch_access | combine(__elasticsearch_objects, {'users': lookup('holdfast.platform.accounts', 'elasticsearch', elasticsearch_users)}) }}
 
+__elasticsearch_draining: "{{ lookup('holdfast.platform.accounts', 'elasticsearch', elasticsearch_users, drained=true) }}"
+# The hosts and process names of the services that log in with their own user.
+__elasticsearch_own_clients: >-
+  {{ lookup('holdfast.platform.hosts', 'collector') + lookup('holdfast.platform.hosts', 'grafana') + lookup('holdfast.platform.hosts', 'jaeger') }}
+__elasticsearch_own_processes: otelcol-contrib|grafana|jaeger
+
 __elasticsearch_snapshot_args: >-
   {{ __elasticsearch_access
      | combine({'repositories': __elasticsearch_backup_repositories, 'keep': __elasticsearch_keep, 'exclude': __elasticsearch_exclude}) }}

@@ -114,3 +114,11 @@ def test_open_client_connections_older_than_the_rotation_are_listed() -> None:
         {"nodes": {"x": {"name": "a", "http": {"clients": connections}}}}, ["10.0.9.1", "10.0.0.1", "fd00::1"], 20
     )
     assert found == ["10.0.9.1:4001 at a (shop/1)", "[fd00::1]:4006 at a (no name)"]
+
+
+def test_a_connection_is_ignored_only_if_source_and_destination_match() -> None:
+    stats = {
+        "nodes": {"x": {"name": "a", "http": {"clients": [connection(f"10.0.9.1:{port}", 10) for port in (1, 2)]}}}
+    }
+    ignore = ["10.0.9.1:1   10.0.0.1:9200", "10.0.9.1:2 10.0.0.2:9200"]
+    assert clients.opened_before(stats, ["10.0.9.1"], 20, ignore) == ["10.0.9.1:2 at a (shop/1)"]
