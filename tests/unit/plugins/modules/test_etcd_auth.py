@@ -16,14 +16,14 @@ MODULE = "ansible_collections.holdfast.platform.plugins.modules.etcd_auth"
 
 
 @pytest.mark.parametrize(
-    ("has_certificate", "listening", "warns"),
+    ("has_certificate", "listening", "warning"),
     [
-        pytest.param(False, False, False, id="first deployment"),
-        pytest.param(True, False, True, id="all members down"),
-        pytest.param(False, True, True, id="new member of a running cluster"),
+        pytest.param(False, False, "", id="first deployment"),
+        pytest.param(True, False, "etcd is not running on any member", id="all members down"),
+        pytest.param(False, True, "cannot read the current state of etcd", id="new member of a running cluster"),
     ],
 )
-def test_check_mode_warning(has_certificate, listening, warns, *, serve, closed_url, certificate, tmp_path):
+def test_check_mode_warning(has_certificate, listening, warning, *, serve, closed_url, certificate, tmp_path):
     files = dict.fromkeys(("ca", "certificate", "key"), str(certificate if has_certificate else tmp_path / "missing"))
     options = {**files, "endpoints": [serve({}).url if listening else closed_url], "password": "swordfish"}
     done = subprocess.run(
@@ -36,4 +36,6 @@ def test_check_mode_warning(has_certificate, listening, warns, *, serve, closed_
     )
     result = json.loads(done.stdout)
     assert "enable authentication" in result["steps"]
-    assert ("everything is reported as a change" in str(result.get("warnings"))) is warns
+    warnings = str(result.get("warnings"))
+    assert warning in warnings
+    assert ("everything is reported as a change" in warnings) is bool(warning)
