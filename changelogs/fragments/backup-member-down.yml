@@ -1,3 +1,3 @@
 ---
 bugfixes:
-  - An on-demand backup of etcd, Consul, Elasticsearch, Kubernetes, RabbitMQ or Redis no longer fails because one member is down.
+  - An on-demand backup of etcd, Consul, Elasticsearch, Kubernetes, RabbitMQ or Redis is now taken even if one member is down.
