@@ -10,11 +10,12 @@
   register: __common_started
   run_once: true
 
-# The operation decides whether an unreachable host is an error: removing a dead member is not a failure.
+# A backup or a drill drops an unreachable host here, before `run_once` can choose it. Other operations decide for themselves: removing a dead
+# member is not a failure.
 - name: Witness the start record on the hosts
   holdfast.platform.evidence:
     state: witnessed
-  ignore_unreachable: true
+  ignore_unreachable: "{{ recorded_operation not in ['backup', 'drill'] }}"
   register: __common_witnessed
 
 - name: Reset the facts of the previous operation

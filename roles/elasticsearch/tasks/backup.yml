@@ -1,8 +1,4 @@
 ---
-# Ansible drops an unreachable host here. Otherwise `run_once` could choose it, and no snapshot would be taken.
-- name: Check which members are reachable
-  ansible.builtin.ping:
-
 - name: Take a snapshot in each repository
   holdfast.platform.elasticsearch_snapshot:
     operation: backup

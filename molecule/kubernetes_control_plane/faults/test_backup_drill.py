@@ -1,0 +1,69 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The restore drill reads the latest backup and leaves the live cluster alone."""
+
+from __future__ import annotations
+
+import re
+
+from molecule.kubernetes.conftest import CONTROL, Cluster
+from tests.integration.conftest import ROOT
+from tests.runs import assert_succeeded
+from tests.waiting import eventually
+
+
+def decrypted_secrets(output: str) -> int:
+    """Return the number of Secrets that a drill reports."""
+    found = re.search(r"(\d+) Secrets decrypted", " ".join(output.split()))
+    assert found, output[-3000:]
+    return int(found[1])
+
+
+def live_secrets(cluster: Cluster) -> int:
+    return len(cluster.get_json("secrets --all-namespaces")["items"])
+
+
+def test_a_drill_reads_the_backup_and_changes_nothing(cluster: Cluster) -> None:
+    lab = cluster.lab
+    cluster.reset_namespace("drilled")
+    cluster.kubectl("-n drilled create secret generic before --from-literal=word=xyzzy")
+    backed_up = live_secrets(cluster)
+    assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
+    cluster.kubectl("-n drilled create secret generic after --from-literal=word=plugh")
+    servers = "pgrep -x kube-apiserver; pgrep -x etcd"
+    before = {host: lab.run(host, servers) for host in CONTROL}
+
+    assert decrypted_secrets(assert_succeeded(lab.make("drill", "SERVICE=kubernetes"))) == backed_up
+
+    assert live_secrets(cluster) == backed_up + 1
+    assert "drill-" not in cluster.kubectl("-n default get configmaps -o name")
+    assert {host: lab.run(host, servers) for host in CONTROL} == before
+    for host in CONTROL:
+        assert not lab.run(host, "find /var/lib/holdfast -maxdepth 3 -name '*drill*'"), host
+
+
+def test_a_backup_and_a_drill_run_while_the_first_node_is_down(cluster: Cluster) -> None:
+    lab = cluster.lab
+    cluster.reset_namespace("drilled")
+    for name in ("first", "second", "third"):  # no earlier backup has as many
+        cluster.kubectl(f"-n drilled create secret generic {name} --from-literal=word=xyzzy")
+    expected = live_secrets(cluster)
+
+    def is_ready(host: str) -> bool:
+        return (
+            cluster.kubectl(f"--server https://{lab.address(host)}:6443 get --raw /readyz", host=host, check=False)
+            == "ok"
+        )
+
+    lab.stop(CONTROL[0])
+    try:
+        eventually(lambda: all(map(is_ready, CONTROL[1:])), 60, "the other API servers are ready")
+        backup, drill = (
+            lab.play(ROOT / f"playbooks/{name}.yml", "--tags", "kubernetes") for name in ("backup", "drill")
+        )
+    finally:
+        lab.start(CONTROL[0])
+        eventually(lambda: is_ready(CONTROL[0]), 180, "the restarted API server is ready")
+    assert (backup.returncode, drill.returncode) == (4, 4), backup.stdout[-3000:] + drill.stdout[-3000:]
+    assert decrypted_secrets(drill.stdout) == expected
