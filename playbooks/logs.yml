@@ -43,11 +43,21 @@
       delegate_to: "{{ item }}"
       loop: "{{ ansible_play_hosts_all }}"
       loop_control: {break_when: not logs_read.unreachable | default(false)}
-      when: inventory_hostname == ansible_play_hosts[0]
+      when: &queried inventory_hostname == ansible_play_hosts_all[0]
       ignore_unreachable: true
       register: logs_read
 
+    - name: Check that a host was reachable
+      ansible.builtin.assert:
+        that: logs_answer is not unreachable
+        fail_msg: "cannot query the logs, because none of {{ ansible_play_hosts_all | join(', ') }} is reachable: {{ logs_answer.msg | default('') }}"
+        quiet: true
+      when: *queried
+      vars: &answer
+        logs_answer: "{{ logs_read.results[-1] }}"
+
     - name: Show the logs
       ansible.builtin.debug:
-        msg: "{{ logs_read.results[-1].lines | default([]) | join('\n') | default('no log records', true) }}"
-      when: inventory_hostname == ansible_play_hosts[0]
+        msg: "{{ logs_answer.lines | join('\n') | default('no log records', true) }}"
+      when: *queried
+      vars: *answer

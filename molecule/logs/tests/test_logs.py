@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import secrets
 
+import pytest
 import yaml
 
 from tests.logs import Logs
@@ -45,6 +46,16 @@ def test_the_logs_command_searches_elasticsearch(logs: Logs) -> None:
     output = assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "SERVICE=shop", "LEVEL=warn", f"HOST={host}"))
     assert f"{host} shop warn  mark {mark}" in output
     assert "no log records" in assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
+
+
+@pytest.mark.parametrize(
+    ("variable", "error"), [("ansible_user=unknown", "cannot query the logs"), ("logs_since=never", "never")]
+)
+def test_a_failed_query_is_not_reported_as_an_empty_result(logs: Logs, variable: str, error: str) -> None:
+    result = logs.run("logs", "--extra-vars", variable)
+    assert result.returncode == 2, result.stdout
+    assert error in result.stdout
+    assert "no log records" not in result.stdout
 
 
 def test_the_writer_cannot_read_logs(logs: Logs) -> None:
