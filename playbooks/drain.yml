@@ -21,6 +21,10 @@
           {{ drain_known | selectattr('zone', 'equalto', drain_zone | default('')) | map(attribute='name')
           | union(drain_known | map(attribute='name') | intersect([drain_host | default('')])) }}
 
+    # Ansible drops an unreachable host here, before `run_once` can choose it.
+    - name: Check which control plane nodes are reachable
+      ansible.builtin.ping:
+
     - name: Silence or unsilence the alerts of the nodes
       ansible.builtin.import_role:
         name: holdfast.platform._common

@@ -1,13 +1,15 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The restore drill reads the latest backup and leaves the live cluster alone."""
+"""The restore drill, and operations while the first control plane node is down."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 
-from molecule.kubernetes.conftest import CONTROL, Cluster
+from molecule.kubernetes.conftest import CONTROL, WORKERS, Cluster
 from tests.integration.conftest import ROOT
 from tests.runs import assert_succeeded
 from tests.waiting import eventually
@@ -22,6 +24,21 @@ def decrypted_secrets(output: str) -> int:
 
 def live_secrets(cluster: Cluster) -> int:
     return len(cluster.get_json("secrets --all-namespaces")["items"])
+
+
+@contextmanager
+def first_node_down(cluster: Cluster) -> Iterator[None]:
+    def is_ready(host: str) -> bool:
+        query = f"--server https://{cluster.lab.address(host)}:6443 get --raw /readyz"
+        return cluster.kubectl(query, host=host, check=False) == "ok"
+
+    cluster.lab.stop(CONTROL[0])
+    try:
+        eventually(lambda: all(map(is_ready, CONTROL[1:])), 60, "the other API servers are ready")
+        yield
+    finally:
+        cluster.lab.start(CONTROL[0])
+        eventually(lambda: is_ready(CONTROL[0]), 180, "the restarted API server is ready")
 
 
 def test_a_drill_reads_the_backup_and_changes_nothing(cluster: Cluster) -> None:
@@ -43,27 +60,23 @@ def test_a_drill_reads_the_backup_and_changes_nothing(cluster: Cluster) -> None:
         assert not lab.run(host, "find /var/lib/holdfast -maxdepth 3 -name '*drill*'"), host
 
 
-def test_a_backup_and_a_drill_run_while_the_first_node_is_down(cluster: Cluster) -> None:
-    lab = cluster.lab
+def test_backup_drill_and_drain_work_while_the_first_node_is_down(cluster: Cluster) -> None:
+    def run(playbook: str, *options: str) -> str:
+        result = cluster.lab.play(ROOT / f"playbooks/{playbook}.yml", *options)
+        assert result.returncode == 4, result.stdout[-3000:]
+        return result.stdout
+
+    def is_cordoned() -> bool:
+        return bool(cluster.kubectl(f"get node {WORKERS[0]} -o jsonpath={{.spec.unschedulable}}", host=CONTROL[1]))
+
     cluster.reset_namespace("drilled")
     for name in ("first", "second", "third"):  # no earlier backup has as many
         cluster.kubectl(f"-n drilled create secret generic {name} --from-literal=word=xyzzy")
     expected = live_secrets(cluster)
-
-    def is_ready(host: str) -> bool:
-        return (
-            cluster.kubectl(f"--server https://{lab.address(host)}:6443 get --raw /readyz", host=host, check=False)
-            == "ok"
-        )
-
-    lab.stop(CONTROL[0])
-    try:
-        eventually(lambda: all(map(is_ready, CONTROL[1:])), 60, "the other API servers are ready")
-        backup, drill = (
-            lab.play(ROOT / f"playbooks/{name}.yml", "--tags", "kubernetes") for name in ("backup", "drill")
-        )
-    finally:
-        lab.start(CONTROL[0])
-        eventually(lambda: is_ready(CONTROL[0]), 180, "the restarted API server is ready")
-    assert (backup.returncode, drill.returncode) == (4, 4), backup.stdout[-3000:] + drill.stdout[-3000:]
-    assert decrypted_secrets(drill.stdout) == expected
+    with first_node_down(cluster):
+        run("backup", "--tags", "kubernetes")
+        assert decrypted_secrets(run("drill", "--tags", "kubernetes")) == expected
+        run("drain", "-e", f"drain_host={WORKERS[0]}")
+        assert is_cordoned()
+        run("drain", "-e", f"drain_host={WORKERS[0]}", "-e", "drain_state=released")
+        assert not is_cordoned()
