@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import secrets
 
-import pytest
 import yaml
 
 from tests.logs import Logs
@@ -48,13 +47,10 @@ def test_the_logs_command_searches_elasticsearch(logs: Logs) -> None:
     assert "no log records" in assert_succeeded(logs.lab.make("logs", f"TEXT=mark {mark}", "LEVEL=error"))
 
 
-@pytest.mark.parametrize(
-    ("variable", "error"), [("ansible_user=unknown", "cannot query the logs"), ("logs_since=never", "never")]
-)
-def test_a_failed_query_is_not_reported_as_an_empty_result(logs: Logs, variable: str, error: str) -> None:
-    result = logs.run("logs", "--extra-vars", variable)
+def test_a_failed_query_is_not_reported_as_an_empty_result(logs: Logs) -> None:
+    result = logs.run("logs", logs_since="never")
     assert result.returncode == 2, result.stdout
-    assert error in result.stdout
+    assert "never" in result.stdout
     assert "no log records" not in result.stdout
 
 

@@ -5,6 +5,13 @@
   ignore_unreachable: true
   register: __common_ping
 
+- name: Require a reachable host
+  ansible.builtin.assert:
+    that: ansible_play_hosts | map('extract', hostvars, '__common_ping') | reject('unreachable') | list | length > 0
+    fail_msg: "none of {{ ansible_play_hosts | join(', ') }} is reachable; nothing was removed"
+    quiet: true
+  run_once: true
+
 - name: Continue with the reachable hosts only
   ansible.builtin.meta: end_host
   when: __common_ping.unreachable | default(false)

@@ -1,0 +1,79 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A playbook that tolerates unreachable hosts still fails if it reaches none."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.roles import ROOT
+
+pytestmark = pytest.mark.ansible
+
+ZONES = {"a": "192.0.2", "b": "198.51.100", "c": "203.0.113"}
+SITE = {
+    "plugin": "holdfast.platform.site",
+    "name": "shop",
+    "domain": "shop.internal",
+    "zones": {zone: {"cidr": f"{prefix}.0/24"} for zone, prefix in ZONES.items()},
+    "pools": {
+        "data": {
+            "tier": "data",
+            "services": ["etcd", "elasticsearch", "logs"],
+            "hosts": [
+                {"name": f"db-{zone}", "zone": zone, "address": f"{prefix}.11"} for zone, prefix in ZONES.items()
+            ],
+        }
+    },
+}
+SECRETS = {"holdfast.platform.secrets": {"confirm_data_loss": [f"secrets/db-{zone}" for zone in ZONES]}}
+GENERATE_SECRETS = [{"hosts": "db-a", "gather_facts": False, "tasks": [SECRETS]}]
+
+
+def play(directory: Path, playbook: Path, **variables: str) -> subprocess.CompletedProcess[str]:
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))}
+    environment |= {
+        "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
+        "ANSIBLE_VAULT_PASSWORD_FILE": str(directory / "password"),
+        "ANSIBLE_SSH_EXECUTABLE": str(directory / "ssh"),
+    }
+    executable = Path(sys.executable).with_name("ansible-playbook")
+    argv = [executable, "-i", directory / "site", playbook, "-e", json.dumps(variables)]
+    return subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
+
+
+@pytest.fixture(scope="module")
+def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a directory with a site, its secrets, and an `ssh` that fails without opening a connection."""
+    directory = tmp_path_factory.mktemp("unreachable")
+    (directory / "site").mkdir()
+    (directory / "site/site.yml").write_text(json.dumps(SITE))
+    (directory / "password").write_text("sesame\n")
+    (directory / "ssh").write_text("#!/bin/sh\necho 'No route to host' >&2\nexit 255\n")
+    (directory / "ssh").chmod(0o700)
+    (directory / "secrets.yml").write_text(json.dumps(GENERATE_SECRETS))
+    generated = play(directory, directory / "secrets.yml")
+    assert generated.returncode == 0, generated.stdout + generated.stderr
+    return directory
+
+
+@pytest.mark.parametrize(
+    ("playbook", "variables", "message"),
+    [
+        ("logs", {}, "cannot query the logs, because none of db-a, db-b, db-c is reachable"),
+        ("remove", {"site_service": "etcd", "remove_host": "db-b"}, "is reachable; nothing was removed"),
+    ],
+)
+def test_a_run_that_reaches_no_host_fails(
+    directory: Path, playbook: str, variables: dict[str, str], message: str
+) -> None:
+    result = play(directory, ROOT / f"playbooks/{playbook}.yml", **variables)
+    assert result.returncode == 2, result.stdout + result.stderr
+    assert message in " ".join(result.stdout.split())
