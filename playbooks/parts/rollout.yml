@@ -60,6 +60,14 @@
   any_errors_fatal: true
   tags: [always]
   tasks:
+    # After an unreachable host, Ansible starts the next batch despite `any_errors_fatal`.
+    - name: Stop if an earlier host did not finish
+      ansible.builtin.fail:
+        msg: >-
+          The {{ rollout_operation }} stopped at {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }}.
+          Rerun the same command to resume.
+      when: ansible_play_hosts != ansible_play_hosts_all
+
     - name: Run the operation on the host
       ansible.builtin.import_role:
         name: holdfast.platform._common
