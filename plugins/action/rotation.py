@@ -49,12 +49,25 @@ class ActionModule(SecretsAction):
                 f"nothing was changed: this job's inventory lacks {', '.join(absent)}, which would be locked out; "
                 "run it without job slicing and with all hosts enabled, and use a limit to exclude hosts that are down"
             )
+        if arguments["state"] == "finished":
+            self._require_all_hosts(arguments["phase"])
         stored = self.all_secrets()
         if arguments["state"] == "fenced":
             return self._fence(arguments["owner"], stored, arguments["take_over"])
         if arguments["lost"]:
             arguments["secrets"] = self._exposed_to(arguments["lost"], stored)
         return self._apply_state(stored, arguments)
+
+    def _require_all_hosts(self, phase: str) -> None:
+        """Refuse to finish a phase that failed on any host.
+
+        If a host is unreachable, `any_errors_fatal` ends only its play: later plays still run on the other hosts.
+        """
+        failed = sorted(set(self.variables["ansible_play_hosts_all"]) - set(self.variables["ansible_play_hosts"]))
+        if failed:
+            raise AnsibleActionFail(
+                f"the phase '{phase}' did not complete on {', '.join(failed)}; fix the error above and rerun to resume"
+            )
 
     def _exposed_to(self, host: str, held: Mapping[str, Secret]) -> list[str]:
         """Return the secrets exposed to a host, except those that must be changed manually. Raises SecretsError."""

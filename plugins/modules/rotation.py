@@ -31,6 +31,7 @@ options:
       - V(started) generates new values for O(secrets), or for all secrets that are due, and resumes unfinished
         rotations.
       - V(entered) runs before a phase is applied to the hosts, and V(finished) after all of them have completed it.
+        V(finished) fails if a host of the play has failed or is unreachable.
       - V(closed) deletes the old values of retired secrets.
       - V(aborted) reverses rotations. The remaining phases then roll back the new value.
       - V(fenced) records on a host which controller rotates the secrets of O(owner). It fails if another one does.

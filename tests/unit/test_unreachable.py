@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A playbook that tolerates unreachable hosts still fails if it reaches none."""
+"""An operation that reaches none of its hosts does not report success."""
 
 from __future__ import annotations
 
@@ -30,10 +30,12 @@ SITE = {
             "hosts": [
                 {"name": f"db-{zone}", "zone": zone, "address": f"{prefix}.11"} for zone, prefix in ZONES.items()
             ],
-        }
+        },
+        "app": {"tier": "app", "hosts": [{"name": "app-a", "zone": "a", "address": "192.0.2.21"}]},
     },
 }
-SECRETS = {"holdfast.platform.secrets": {"confirm_data_loss": [f"secrets/db-{zone}" for zone in ZONES]}}
+HOSTS = [host["name"] for pool in SITE["pools"].values() for host in pool["hosts"]]
+SECRETS = {"holdfast.platform.secrets": {"confirm_data_loss": [f"secrets/{host}" for host in HOSTS]}}
 GENERATE_SECRETS = [{"hosts": "db-a", "gather_facts": False, "tasks": [SECRETS]}]
 
 
@@ -77,3 +79,9 @@ def test_a_run_that_reaches_no_host_fails(
     result = play(directory, ROOT / f"playbooks/{playbook}.yml", **variables)
     assert result.returncode == 2, result.stdout + result.stderr
     assert message in " ".join(result.stdout.split())
+
+
+def test_a_rotation_does_not_continue_on_the_hosts_outside_the_service(directory: Path) -> None:
+    result = play(directory, ROOT / "playbooks/rotate.yml", rotate_secret="etcd/root")
+    assert "the phase 'added' did not complete on db-a, db-b, db-c" in result.stdout, result.stdout + result.stderr
+    assert "'added' next" in play(directory, ROOT / "playbooks/secrets.yml").stdout

@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from molecule.rotation.conftest import APP, INTERNAL, MEMBERS, Rotation
+from tests.chaos.faults import await_sync
 from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 from tests.rotations import JOURNALED, PHASES, PLAYBOOK, Point, within
 
@@ -60,6 +61,23 @@ def test_killed_rotation_resumes(rotation: Rotation) -> None:
         result = rotation.rotate(",".join(ALL_SECRETS))
     assert result.returncode == 0, result.stdout[-3000:]
     rotation.assert_rotated(before, rotation.current_credentials(*ALL_SECRETS))
+
+
+def test_rotation_stops_while_a_member_is_down_and_resumes(rotation: Rotation, lab: RunningLab) -> None:
+    secret = "postgresql/rewind"
+    before = rotation.current_credentials(secret)
+    replica = max(set(MEMBERS) - {rotation.service.leader()})
+    lab.stop(replica)
+    try:
+        stopped = rotation.rotate(secret)
+    finally:
+        lab.start(replica)
+    assert await_sync(rotation.service, 180) == ""
+    assert "the phase 'added' did not complete" in stopped.stdout, stopped.stdout[-3000:]
+    assert rotation.current_credentials(secret) == before
+    resumed = rotation.rotate(secret)
+    assert resumed.returncode == 0, resumed.stdout[-3000:]
+    rotation.assert_rotated(before, rotation.current_credentials(secret))
 
 
 def test_a_second_controller_is_refused(rotation: Rotation, lab: RunningLab, tmp_path: Path) -> None:
