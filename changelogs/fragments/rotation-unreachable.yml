@@ -1,4 +1,4 @@
 ---
 bugfixes:
-  - A rotation now stops if a member of the service is unreachable. It used to skip the service, discard the old secret and record a success.
+  - A rotation now stops if a member of the service is unreachable, or if ``--limit`` excludes all of them. It used to discard the secret in use.
   - A rolling reboot or restart now stops if a connection is lost during a host's maintenance steps, instead of continuing with the next host.

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import uuid
-from collections.abc import Callable, Mapping, MutableMapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, MutableMapping, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
@@ -19,7 +19,7 @@ from ..plugin_utils._runs import controller
 from ..plugin_utils._runs.columns import aligned
 from ..plugin_utils._secrets import rotation as secrets_rotation
 from ..plugin_utils._secrets.action import SecretsAction
-from ..plugin_utils._secrets.affected import affected_services
+from ..plugin_utils._secrets.affected import affected_services, excluded_clusters
 from ..plugin_utils._secrets.exposed_secrets import exposed_paths
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, generate, split_path, stamp, update
 from ..plugin_utils._secrets.store import plain
@@ -69,6 +69,15 @@ class ActionModule(SecretsAction):
                 f"the phase '{phase}' did not complete on {', '.join(failed)}; fix the error above and rerun to resume"
             )
 
+    def _require_clusters(self, secrets: Iterable[str]) -> None:
+        """Refuse a limit that excludes every member of an affected cluster."""
+        services, hosts = catalogue.load(check=False).services, self.variables["ansible_play_hosts_all"]
+        if excluded := excluded_clusters(secrets, services, self.variables["groups"], hosts):
+            raise AnsibleActionFail(
+                f"nothing was changed: the limit excludes every member of {', '.join(excluded)}, which would never "
+                "get the new values; rerun without --limit, or exclude only hosts that are down"
+            )
+
     def _exposed_to(self, host: str, held: Mapping[str, Secret]) -> list[str]:
         """Return the secrets exposed to a host, except those that must be changed manually. Raises SecretsError."""
         if host not in self.variables["hostvars"]:
@@ -101,6 +110,8 @@ class ActionModule(SecretsAction):
             selected = secrets_rotation.select_secrets(
                 held, named, run.now, _managed_secrets(), only_due=arguments["due"]
             )
+            if self.variables.get("ansible_limit"):
+                self._require_clusters(selected)
         else:
             owned = {path: s for path, s in held.items() if s.journal and s.journal.controller == run.controller}
             upcoming = (phase,) if phase else ()

@@ -39,7 +39,7 @@ SECRETS = {"holdfast.platform.secrets": {"confirm_data_loss": [f"secrets/{host}"
 GENERATE_SECRETS = [{"hosts": "db-a", "gather_facts": False, "tasks": [SECRETS]}]
 
 
-def play(directory: Path, playbook: Path, **variables: str) -> subprocess.CompletedProcess[str]:
+def play(directory: Path, playbook: Path, *options: str, **variables: str) -> subprocess.CompletedProcess[str]:
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "HOLDFAST_"))}
     environment |= {
         "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
@@ -47,7 +47,7 @@ def play(directory: Path, playbook: Path, **variables: str) -> subprocess.Comple
         "ANSIBLE_SSH_EXECUTABLE": str(directory / "ssh"),
     }
     executable = Path(sys.executable).with_name("ansible-playbook")
-    argv = [executable, "-i", directory / "site", playbook, "-e", json.dumps(variables)]
+    argv = [executable, "-i", directory / "site", playbook, "-e", json.dumps(variables), *options]
     return subprocess.run(argv, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
 
 
@@ -85,3 +85,9 @@ def test_a_rotation_does_not_continue_on_the_hosts_outside_the_service(directory
     result = play(directory, ROOT / "playbooks/rotate.yml", rotate_secret="etcd/root")
     assert "the phase 'added' did not complete on db-a, db-b, db-c" in result.stdout, result.stdout + result.stderr
     assert "'added' next" in play(directory, ROOT / "playbooks/secrets.yml").stdout
+
+
+def test_a_rotation_refuses_a_limit_that_excludes_the_service(directory: Path) -> None:
+    result = play(directory, ROOT / "playbooks/rotate.yml", "--limit", "app-a", rotate_secret="etcd/root")
+    assert result.returncode == 2, result.stdout + result.stderr
+    assert "nothing was changed: the limit excludes every member of etcd" in result.stdout

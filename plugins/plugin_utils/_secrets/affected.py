@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from .._pki import site_ca
 from .._services import backup
@@ -45,3 +45,20 @@ def affected_services(
     if certificates:
         affected |= {service.name for service in services.values() if service.certificates}
     return sorted(name for name in affected & services.keys() if services[name].rotates)
+
+
+def excluded_clusters(
+    secrets: Iterable[str], services: Mapping[str, Service], groups: Mapping[str, list[str]], hosts: Collection[str]
+) -> list[str]:
+    """Return the clusters that must apply this rotation but have no member among `hosts`.
+
+    A cluster keeps its credentials in its data, so a later deployment could neither log in nor update them.
+    """
+    return [
+        name
+        for name in affected_services(secrets, services)
+        if services[name].kind != "stateless"
+        and "rotate" in services[name].operations
+        and groups.get(name)
+        and set(groups[name]).isdisjoint(hosts)
+    ]

@@ -7,7 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.affected import affected_services
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.affected import (
+    affected_services,
+    excluded_clusters,
+)
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 
 SERVICES = catalogue.load(check=False).services
@@ -45,3 +48,18 @@ def test_backup_store_host_key_affects_every_service_with_backups() -> None:
 def test_certificate_renewal_affects_services_with_certificates() -> None:
     affected = affected_services([], SERVICES, certificates=True)
     assert affected == sorted(s for s in SERVICES if SERVICES[s].certificates)
+
+
+@pytest.mark.parametrize(
+    ("secret", "hosts", "clusters"),
+    [
+        pytest.param("postgresql/superuser", ["app1"], ["postgresql"], id="the owner"),
+        pytest.param("postgresql/etcd", ["db1"], ["etcd"], id="the service that has the user"),
+        pytest.param("postgresql/etcd", ["db2", "etcd1"], [], id="one member of each"),
+        pytest.param("pki/intermediate", ["db1", "etcd1"], [], id="a service that a deployment updates"),
+        pytest.param("redis/admin", ["app1"], [], id="a service without hosts"),
+    ],
+)
+def test_a_cluster_without_a_member_in_the_run_is_excluded(secret: str, hosts: list[str], clusters: list[str]) -> None:
+    groups = {"postgresql": ["db1", "db2"], "etcd": ["etcd1"], "nginx": ["app1"], "prometheus": ["app1"], "redis": []}
+    assert excluded_clusters([secret], SERVICES, groups, hosts) == clusters
