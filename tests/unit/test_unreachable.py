@@ -31,7 +31,11 @@ SITE = {
                 {"name": f"db-{zone}", "zone": zone, "address": f"{prefix}.11"} for zone, prefix in ZONES.items()
             ],
         },
-        "app": {"tier": "app", "hosts": [{"name": "app-a", "zone": "a", "address": "192.0.2.21"}]},
+        "ops": {
+            "tier": "ops",
+            "services": ["prometheus", "alertmanager"],
+            "hosts": [{"name": "ops-a", "zone": "a", "address": "192.0.2.21"}],
+        },
     },
 }
 HOSTS = [host["name"] for pool in SITE["pools"].values() for host in pool["hosts"]]
@@ -88,6 +92,11 @@ def test_a_rotation_does_not_continue_on_the_hosts_outside_the_service(directory
 
 
 def test_a_rotation_refuses_a_limit_that_excludes_the_service(directory: Path) -> None:
-    result = play(directory, ROOT / "playbooks/rotate.yml", "--limit", "app-a", rotate_secret="etcd/root")
+    result = play(directory, ROOT / "playbooks/rotate.yml", "--limit", "ops-a", rotate_secret="etcd/root")
     assert result.returncode == 2, result.stdout + result.stderr
     assert "nothing was changed: the limit excludes every member of etcd" in result.stdout
+
+
+def test_an_upgrade_that_loses_its_first_host_is_recorded_as_failed(directory: Path) -> None:
+    result = play(directory, ROOT / "playbooks/upgrade.yml", site_service="etcd")
+    assert "upgrade of etcd failed on this host; the audit log records it" in result.stdout, result.stdout

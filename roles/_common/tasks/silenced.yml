@@ -1,6 +1,6 @@
 ---
 # Creates or expires a silence from the first reachable Alertmanager host. With `run_once`, an unreachable host would abort the run,
-# regardless of `ignore_unreachable`.
+# regardless of `ignore_unreachable`. If that has happened in an earlier task, the batch is empty, although the rescued hosts continue.
 - name: Create or expire the Alertmanager silence
   holdfast.platform.silence:
     state: "{{ silenced_state | default('present', true) }}"
@@ -15,7 +15,7 @@
   delegate_to: "{{ item }}"
   loop: "{{ groups['alertmanager'] | default([]) | reject('equalto', remove_host | default('')) }}"
   loop_control: {break_when: not __common_silence_result.unreachable | default(false)}
-  when: inventory_hostname == ansible_play_batch[0]
+  when: inventory_hostname == ansible_play_batch | first | default(inventory_hostname)
   ignore_unreachable: true
   any_errors_fatal: false
   register: __common_silence_result
