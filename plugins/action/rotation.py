@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Callable, Iterable, Mapping, MutableMapping, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
@@ -25,9 +25,6 @@ from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, generate
 from ..plugin_utils._secrets.store import plain
 from ..plugin_utils._services import catalogue
 from ..plugin_utils._site.inventory import Inventory
-
-#: Lease duration on hosts after the last phase.
-_FINAL_LEASE = timedelta(seconds=30)
 
 Change = Callable[[str, Secret], Secret]
 
@@ -169,14 +166,8 @@ class ActionModule(SecretsAction):
     def _fence(self, owner: str, held: Mapping[str, Secret], take_over: bool) -> dict[str, Any]:
         """Take the rotation lease on the host, which then refuses other runs."""
         controller_name = controller.name()
-        owned = [secret for path, secret in held.items() if split_path(path)[0] == owner]
-        journals = [secret.journal for secret in owned if secret.journal]
-        tokens = [journal.token for journal in journals if journal.controller == controller_name]
-        module = {"state": "fenced", "owner": owner, "controller": controller_name, "token": max(tokens, default=0)}
-        last = all(
-            secret.journal is None or secrets_rotation.remaining(secret) in ((), ("retired",)) for secret in owned
-        )
-        lease = _FINAL_LEASE if last else secrets_rotation.LEASE
+        token, lease = secrets_rotation.host_lease(held.values(), controller_name)
+        module = {"state": "fenced", "owner": owner, "controller": controller_name, "token": token}
         module |= {"lease": int(lease.total_seconds()), "take_over": take_over}
         acquire = partial(self._execute_module, "holdfast.platform.rotation", task_vars=self.variables)
         outcome: dict[str, Any] = acquire(module_args=module)

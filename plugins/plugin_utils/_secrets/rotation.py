@@ -37,6 +37,8 @@ PHASES = ("prepared", "added", "verified", "switched", "drained", "retired")
 
 #: How long a run counts as active without renewing its lease. It renews at the start and end of each phase.
 LEASE = timedelta(minutes=10)
+#: Lease duration on hosts during the last phase.
+FINAL_LEASE = timedelta(seconds=30)
 
 
 @dataclass(frozen=True)
@@ -110,6 +112,18 @@ def acquire_lease(path: str, secret: Secret, run: Run) -> Secret:
         secret,
         journal=replace(journal, controller=run.controller, until=run.until, token=run.token(journal.token)),
     )
+
+
+def host_lease(secrets: Iterable[Secret], controller: str) -> tuple[int, timedelta]:
+    """Return the fencing token and the duration of a controller's lease on hosts. The token is 0 if it rotates nothing.
+
+    Secrets of all owners count, because a service also applies those of its clients, such as their backup keys.
+    """
+    held = [
+        (secret, secret.journal) for secret in secrets if secret.journal and secret.journal.controller == controller
+    ]
+    last = all(remaining(secret) in ((), ("retired",)) for secret, _ in held)
+    return max((journal.token for _, journal in held), default=0), FINAL_LEASE if last else LEASE
 
 
 def remaining(secret: Secret) -> tuple[str, ...]:

@@ -10,6 +10,7 @@ import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, Secret, SecretsError
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotation import (
+    FINAL_LEASE,
     LEASE,
     PHASES,
     Account,
@@ -22,6 +23,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.rotatio
     credential,
     enter,
     finish,
+    host_lease,
     is_due,
     next_rotation,
     remaining,
@@ -279,3 +281,11 @@ def test_replace_rotation_has_one_account_and_no_next_credential() -> None:
     switched = enter(PATH, after_phase("verified", started), "switched", RUN)
     assert accounts("postgres", switched) == [Account("postgres", "new")]
     assert credential("postgres", switched, "previous") == Account("postgres", "old")
+
+
+def test_host_lease_has_the_token_of_the_run_and_is_short_in_the_last_phase() -> None:
+    token = int(NOW.timestamp())
+    assert host_lease([OLD, STARTED], RUN.controller) == (token, LEASE)
+    assert host_lease([during_phase("retired"), STARTED], RUN.controller) == (token, LEASE)
+    assert host_lease([OLD, during_phase("retired")], RUN.controller) == (token, FINAL_LEASE)
+    assert host_lease([OLD, STARTED], OTHER.controller)[0] == 0
