@@ -16,7 +16,7 @@ scenarios:
   kubernetes:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
-  kubernetes_control_plane: {minutes: 11, mirror: *kubernetes}
+  kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 16, mirror: *logs}
