@@ -17,6 +17,14 @@
         state: verified
         last: "{{ evidence_last | default(20) }}"
         witnessed: "{{ dict(witnesses | map(attribute='inventory_hostname') | zip(witnesses | map(attribute='evidence_seen.chains'))) }}"
-      vars:
+      vars: &witnesses
         witnesses: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('evidence_seen.chains', 'defined') }}"
+      run_once: true
+
+    - name: Require a witness
+      ansible.builtin.assert:
+        that: witnesses | length > 0
+        fail_msg: no host is reachable, so the audit log was not checked for truncation or rewriting
+        quiet: true
+      vars: *witnesses
       run_once: true

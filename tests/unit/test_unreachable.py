@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.roles import ROOT
 
@@ -74,6 +75,7 @@ def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
     ("playbook", "variables", "message"),
     [
         ("logs", {}, "cannot query the logs, because none of db-a, db-b, db-c is reachable"),
+        ("evidence", {}, "no host is reachable, so the audit log was not checked"),
         ("remove", {"site_service": "etcd", "remove_host": "db-b"}, "is reachable; nothing was removed"),
     ],
 )
@@ -100,3 +102,16 @@ def test_a_rotation_refuses_a_limit_that_excludes_the_service(directory: Path) -
 def test_an_upgrade_that_loses_its_first_host_is_recorded_as_failed(directory: Path) -> None:
     result = play(directory, ROOT / "playbooks/upgrade.yml", site_service="etcd")
     assert "upgrade of etcd failed on this host; the audit log records it" in result.stdout, result.stdout
+
+
+def test_a_rolling_operation_stops_after_losing_a_host(directory: Path, tmp_path: Path) -> None:
+    """The play of a reboot or restart, with a ping in place of each host's steps."""
+    _, rolling = yaml.safe_load((ROOT / "playbooks/parts/rollout.yml").read_text())
+    rolling["hosts"] = "etcd"
+    rolling["tasks"] = [{"ping": {}} if "ansible.builtin.import_role" in task else task for task in rolling["tasks"]]
+    (tmp_path / "rolling.yml").write_text(json.dumps([rolling]))
+
+    result = play(directory, tmp_path / "rolling.yml", rollout_operation="reboot")
+
+    assert "The reboot stopped at db-a." in result.stdout, result.stdout + result.stderr
+    assert result.stdout.count("No route to host") == 1
