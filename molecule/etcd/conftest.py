@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from tests import audit_log
 from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
@@ -45,8 +46,7 @@ class Etcd:
 
     def record(self, operation: str) -> dict[str, Any]:
         """Return the last audit log record of an operation."""
-        lines = (self.lab.lab.home / "evidence.jsonl").read_text(encoding="utf-8").splitlines()
-        return next(record for record in map(json.loads, reversed(lines)) if record["operation"] == operation)
+        return audit_log.records(self.lab, operation)[-1]
 
     def argv(self, name: str, *options: str, inventory: Path | None = None) -> list[str]:
         """Return the command line that runs one of the site's playbooks for etcd only."""

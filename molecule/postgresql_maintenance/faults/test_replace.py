@@ -8,17 +8,16 @@ The tests must run in order: each step changes the hosts in the site file.
 
 from __future__ import annotations
 
-import json
 import shutil
 import subprocess
 import time
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
 
+from tests import audit_log
 from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 from tests.integration.postgresql_client import Cluster, Psql
 
@@ -62,11 +61,6 @@ def verify(lab: RunningLab, inventory: Path) -> None:
 def remove(lab: RunningLab, inventory: Path, host: str) -> None:
     """Run the equivalent of `make remove HOST=...`."""
     play(lab, inventory, REMOVE, "--tags", "never", "--extra-vars", f"remove_host={host}")
-
-
-def last_record(lab: RunningLab) -> dict[str, Any]:
-    lines = (lab.lab.home / "evidence.jsonl").read_text(encoding="utf-8").splitlines()
-    return dict(json.loads(lines[-1]))
 
 
 def voters(lab: RunningLab) -> set[str]:
@@ -139,7 +133,7 @@ def test_removal_is_refused_while_another_member_is_down(lab: RunningLab, cluste
         assert result.returncode != 0
         assert "cannot be stopped now" in result.stdout
         assert "data-a1" in cluster()
-        record = last_record(lab)
+        record = audit_log.records(lab)[-1]
         assert (record["outcome"], "cannot be stopped now" in record["reason"]) == ("failed", True)
     finally:
         lab.ssh("data-c1", "sudo systemctl start patroni")
@@ -168,7 +162,7 @@ def test_a_dead_host_is_removed(lab: RunningLab, dead: str, cluster: Cluster, ps
     assert psql("INSERT INTO app.kept SELECT generate_series(1, 1000)").returncode == 0
     remove(lab, lab.inventory, dead)
     assert set(cluster()) == voters(lab) == {"data-a1", "data-c1"}
-    record = last_record(lab)
+    record = audit_log.records(lab)[-1]
     assert (record["operation"], record["outcome"]) == ("remove", "succeeded")
     assert dead in record["unreachable"]
     remove(lab, lab.inventory, dead)

@@ -9,10 +9,10 @@ import json
 import re
 import time
 from collections.abc import Iterator
-from typing import Any
 
 import pytest
 
+from tests import audit_log
 from tests.chaos.judge import acknowledged
 from tests.chaos.ledger import Ledger, writing
 from tests.chaos.services.postgresql import PostgreSQL
@@ -35,11 +35,6 @@ def versions(lab: RunningLab) -> dict[str, set[str]]:
     names = packages(lab)
     installed = newer_packages.versions(lab, MEMBERS, names)
     return {name: {versions[name] for versions in installed.values()} for name in names}
-
-
-def records(lab: RunningLab) -> list[dict[str, Any]]:
-    lines = (lab.lab.home / "evidence.jsonl").read_text(encoding="utf-8").splitlines()
-    return [record for record in map(json.loads, lines) if record["operation"] == "upgrade"]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -112,7 +107,7 @@ def test_rolling_upgrade_does_the_leader_last_and_loses_no_commits(
     members = cluster()
     assert members[leader]["Role"] != "Leader"
     assert {member["State"] for name, member in members.items() if member["Role"] != "Leader"} == {"streaming"}
-    record = records(lab)[-1]
+    record = audit_log.records(lab, "upgrade")[-1]
     assert (record["outcome"], record["figures"]["members"], record["figures"]["switchovers"]) == ("succeeded", 3, 1)
     numbers, gap = acknowledged(entries)
     with capsys.disabled():
@@ -122,7 +117,7 @@ def test_rolling_upgrade_does_the_leader_last_and_loses_no_commits(
     again = lab.play(UPGRADE, "--tags", "postgresql")
     assert again.returncode == 0, again.stdout
     assert "no newer packages: no member was changed" in again.stdout
-    assert records(lab)[-1]["figures"]["members"] == 0
+    assert audit_log.records(lab, "upgrade")[-1]["figures"]["members"] == 0
 
 
 def test_killed_upgrade_resumes_on_rerun(lab: RunningLab, cluster: Cluster) -> None:
@@ -134,7 +129,7 @@ def test_killed_upgrade_resumes_on_rerun(lab: RunningLab, cluster: Cluster) -> N
     result = lab.play(UPGRADE, "--tags", "postgresql")
     assert result.returncode == 0, result.stdout
     assert all(len(installed) == 1 and installed.pop().endswith("+lab2") for installed in versions(lab).values())
-    outcomes = [record["outcome"] for record in records(lab)[-3:]]
+    outcomes = [record["outcome"] for record in audit_log.records(lab, "upgrade")[-3:]]
     assert outcomes == ["started", "started", "succeeded"]
     shown = lab.play(ROOT / "playbooks/evidence.yml")
     assert shown.returncode == 0, shown.stdout

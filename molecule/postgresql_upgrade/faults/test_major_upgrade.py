@@ -15,6 +15,7 @@ from typing import Any
 
 import pytest
 
+from tests import audit_log
 from tests.chaos.judge import acknowledged
 from tests.chaos.ledger import Ledger, writing
 from tests.chaos.services.postgresql import PostgreSQL
@@ -86,8 +87,7 @@ def assert_converged(lab: RunningLab, version: int, statistics: Path) -> None:
 
 
 def last_upgrade(lab: RunningLab) -> Any:
-    lines = (lab.lab.home / "evidence.jsonl").read_text(encoding="utf-8").splitlines()
-    return [record for record in map(json.loads, lines) if record["operation"] == "upgrade"][-1]
+    return audit_log.records(lab, "upgrade")[-1]
 
 
 @contextmanager
