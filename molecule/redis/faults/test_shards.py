@@ -140,15 +140,18 @@ def test_zone_failure_loses_no_slots_and_deploy_rebalances_primaries(shards: Sha
     lost = [host for host in MEMBERS if host[-2] == "b"]
     for host in lost:
         shards.lab.stop(host)
-    eventually(
-        lambda: len(shards.primaries()) == 3 and "b" not in shards.zones(), 120, "replicas are promoted", pause=1
-    )
-    assert [shards.cli(f"get test:{number}") for number in range(30)] == [str(number) for number in range(30)]
-    result = shards.play("verify")
-    assert result.returncode == 2
-    assert f"{lost[0]} is down" in result.stdout
-    for host in lost:
-        shards.lab.start(host)
+    try:
+        eventually(
+            lambda: len(shards.primaries()) == 3 and "b" not in shards.zones(), 120, "replicas are promoted", pause=1
+        )
+        assert [shards.cli(f"get test:{number}") for number in range(30)] == [str(number) for number in range(30)]
+        result = shards.play("verify")
+        assert result.returncode == 2
+        summary = f"Every service is serving; unreachable: {', '.join(lost)}."
+        assert summary in " ".join(result.stdout.split()), result.stdout[-4000:]
+    finally:
+        for host in lost:
+            shards.lab.start(host)
     assert_succeeded(shards.play("site"))
     assert shards.zones() == ["a", "b", "c"]
     assert_succeeded(shards.play("verify"))
