@@ -111,11 +111,30 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, service: redis, host: a1}
             exp_annotations:
-              summary: "Redis Cluster on a1 reports that the cluster is down"
+              summary: "Redis Cluster on a1 reports that some or all keys are unavailable"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#redisclusterdown
       - {eval_time: 10m, alertname: RedisMultiplePrimaries, exp_alerts: []}
       - {eval_time: 10m, alertname: RedisReplicasMissing, exp_alerts: []}
       - {eval_time: 10m, alertname: RedisSentinelDown, exp_alerts: []}
+
+  # a1 sees a shard fail while the cluster state stays `ok`. b1 only suspects it.
+  - interval: 1m
+    input_series:
+      - {series: 'redis_cluster_state{host="a1"}', values: 1x10}
+      - {series: 'redis_cluster_slots_ok{host="a1"}', values: 16384x4 10923x5}
+      - {series: 'redis_cluster_slots_pfail{host="a1"}', values: 0x10}
+      - {series: 'redis_cluster_state{host="b1"}', values: 1x10}
+      - {series: 'redis_cluster_slots_ok{host="b1"}', values: 16384x4 10923x5}
+      - {series: 'redis_cluster_slots_pfail{host="b1"}', values: 0x4 5461x5}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RedisClusterDown, exp_alerts: []}
+      - eval_time: 6m
+        alertname: RedisClusterDown
+        exp_alerts:
+          - exp_labels: {severity: critical, service: redis, host: a1}
+            exp_annotations:
+              summary: "Redis Cluster on a1 reports that some or all keys are unavailable"
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#redisclusterdown
 
   # Disk and memory are full. b1 evicts keys, so its full memory is normal.
   - interval: 1m

@@ -278,7 +278,7 @@ def test_restore_recovers_every_key_on_wiped_members(shards: Shards) -> None:
     assert_unchanged(shards.play("site"))
 
 
-def test_backup_fails_when_shard_is_down(shards: Shards) -> None:
+def test_a_lost_shard_fails_the_backup_and_shows_in_the_status(shards: Shards) -> None:
     lines = [line.split() for line in shards.cli("cluster nodes").splitlines()]
     names = {shards.lab.address(name): name for name in MEMBERS}
     leader, slots = next(item for item in shards.primaries().items() if item[0] != "data-a1" and item[1] != "0-5460")
@@ -291,6 +291,9 @@ def test_backup_fails_when_shard_is_down(shards: Shards) -> None:
     result = shards.play("backup")
     assert result.returncode == 2
     assert f"no reachable primary serves slots {slots}; refusing to take an incomplete backup" in result.stdout
+    status = " ".join(shards.play("status", "-e", "site_service=redis").stdout.split())
+    assert "Not serving: redis." in status, status
+    assert "of 16384 slots have no primary" in status
     for host in (*replicas, leader):
         shards.lab.run(host, "systemctl start redis-server")
     assert_succeeded(shards.play("site"))

@@ -11,6 +11,7 @@ from typing import Any
 from .._status.report import Report, down
 from . import cluster
 from .client import parse_fields, parse_info
+from .shards import SLOTS
 
 
 def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharded: bool) -> Report:
@@ -29,9 +30,14 @@ def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharde
         replica = parse_fields(facts.get(f"slave{number}", ""))
         if name := names.get(cluster.join_address(replica.get("ip", ""), replica.get("port"))):
             lags[name] = max(0, int(facts["master_repl_offset"]) - int(replica["offset"]))
-    return Report(
-        serving, problems, "primary" if is_primary else "replica", is_primary, sharded, lags=lags, lag_unit="bytes"
-    )
+    role, outage = "primary" if is_primary else "replica", _outage(facts) if sharded else ""
+    return Report(serving, problems, role, is_primary, sharded, lags=lags, lag_unit="bytes", outage=outage)
+
+
+def _outage(facts: Mapping[str, str]) -> str:
+    """Describe the slots without a primary. They leave the cluster state `ok`, because other shards keep serving."""
+    lost = SLOTS - int(facts["cluster_slots_assigned"]) + int(facts["cluster_slots_fail"])
+    return f"{lost} of {SLOTS} slots have no primary" if lost else ""
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:

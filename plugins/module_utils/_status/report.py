@@ -16,6 +16,7 @@ class Report:
 
     role: in the product's own term. leader: None where the service has no leader. sharded: several leaders are normal.
     position: in the replication log. lags: of other members by name, as seen by the leader. Both are in `lag_unit`.
+    outage: why clients cannot use the service, although this member is serving.
     """
 
     serving: bool = True
@@ -27,6 +28,7 @@ class Report:
     lags: Mapping[str, int] = field(default_factory=dict)
     lag_unit: str = ""
     alerts: Sequence[Mapping[str, Any]] | None = None
+    outage: str = ""
 
 
 def down(reason: object) -> Report:

@@ -57,6 +57,8 @@ def _outage(service: Service, members: Sequence[Entry], reports: Sequence[Mappin
     serving = [member for member in members if member["state"] in ("healthy", "degraded")]
     if not serving:
         return "no member is reachable" if not reports else "no member is serving"
+    if outage := next((report["outage"] for report in reports if report["outage"]), ""):
+        return str(outage)
     if not complete:
         return ""
     if any(report["leader"] is not None for report in reports):

@@ -40,12 +40,13 @@ groups:
           summary: "The Redis primary {{ $labels.host }} has no replica, and by default refuses writes"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#redisreplicasmissing
 
+      # The cluster state stays `ok` when a shard fails, because the other shards keep serving. `pfail` is only this member's suspicion.
       - alert: RedisClusterDown
-        expr: max by (host, zone) (redis_cluster_state) == 0
+        expr: max by (host, zone) (redis_cluster_state == 0 or redis_cluster_slots_ok + redis_cluster_slots_pfail < 16384)
         for: 1m
         labels: {severity: critical, service: redis}
         annotations:
-          summary: "Redis Cluster on {{ $labels.host }} reports that the cluster is down"
+          summary: "Redis Cluster on {{ $labels.host }} reports that some or all keys are unavailable"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#redisclusterdown
 
       - alert: RedisPersistenceFailing

@@ -77,6 +77,9 @@ def test_postgresql(own, lag, serving, problem):
     assert (report.serving, "".join(report.problems)) == (serving, problem)
 
 
+SLOTS = {"cluster_slots_assigned": "16384", "cluster_slots_fail": "0"}
+
+
 @pytest.mark.parametrize(
     ("facts", "sharded", "serving", "problems"),
     [
@@ -84,12 +87,25 @@ def test_postgresql(own, lag, serving, problem):
         ({"role": "master", "min_slaves_good_slaves": "0"}, False, False, 1),
         ({"role": "slave", "master_link_status": "up", "min_slaves_good_slaves": "0"}, False, True, 0),
         ({"role": "slave", "master_link_status": "down"}, False, True, 1),
-        ({"role": "master", "cluster_state": "fail"}, True, False, 1),
+        ({"role": "master", "cluster_state": "fail", **SLOTS}, True, False, 1),
     ],
 )
 def test_redis(facts, sharded, serving, problems):
     report = redis.build_report(facts, {}, sharded=sharded)
     assert (report.serving, len(report.problems)) == (serving, problems)
+
+
+@pytest.mark.parametrize(
+    ("slots", "outage"),
+    [
+        ({}, ""),
+        ({"cluster_slots_fail": "5461"}, "5461 of 16384 slots have no primary"),
+        ({"cluster_slots_assigned": "16380"}, "4 of 16384 slots have no primary"),
+    ],
+)
+def test_a_lost_redis_shard_is_an_outage_while_the_cluster_state_is_ok(slots, outage):
+    report = redis.build_report({"role": "master", "cluster_state": "ok", **SLOTS, **slots}, {}, sharded=True)
+    assert (report.serving, report.outage) == (True, outage)
 
 
 def test_the_redis_primary_knows_the_lag_of_its_replicas():

@@ -45,6 +45,7 @@ def cluster(service, *reports):
         ("postgresql", [LOST, LOST, LOST], "down"),
         ("postgresql", [LEADER, Report(problems=["not streaming"], leader=False)], "degraded"),
         ("redis", [Report(leader=True, sharded=True)] * 3, "healthy"),
+        ("redis", [Report(leader=True, sharded=True, outage="slots have no primary"), LOST], "down"),
         ("rabbitmq", [UP, UP, LOST], "degraded"),
         ("rabbitmq", [UP, LOST, LOST], "down"),
         ("rabbitmq", [UP, LOST], "down"),
