@@ -62,10 +62,16 @@ def test_a_rejected_keystore_setting_changes_nothing(search: Search) -> None:
 
 
 def test_an_unknown_setting_stops_only_one_member(search: Search) -> None:
+    """The unit of the failed member restarts in a loop, so it is `active` most of the time."""
+    started = {host: search.start_time(host) for host in MEMBERS}
     failed = deploy_settings(search, s3_client_default_secret="anything")
-    assert failed.returncode == 2
-    states = [search.lab.run(host, "systemctl is-active elasticsearch", check=False).strip() for host in MEMBERS]
-    assert states.count("active") == 2
-    assert_succeeded(search.play("site"))
+    try:
+        assert failed.returncode == 2
+        untouched = [host for host in MEMBERS if search.start_time(host) == started[host]]
+        assert len(untouched) == 2
+        assert search.admin_get("/_cluster/health", untouched[0])["number_of_nodes"] == 2
+        assert "The new configuration is already on this host" in failed.stdout, failed.stdout[-3000:]
+    finally:
+        assert_succeeded(search.play("site"))
     search.wait_healthy()
     assert [keystore_names(search, host) for host in MEMBERS] == [["keystore.seed"]] * len(MEMBERS)

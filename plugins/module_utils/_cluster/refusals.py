@@ -40,10 +40,10 @@ def count(service: str, more: int = 1, file: Path = FILE) -> None:
         durable.write(file, "\n".join(lines) + "\n", 0o644)
 
 
-def fail(module: AnsibleModule, service: str, refusal: Refused, about: str = "") -> None:
+def fail(module: AnsibleModule, service: str, refusal: Refused, about: str = "", advice: str = "") -> None:
     """Count the refusal and fail the module. about: the message prefix, by default the service."""
     count(service)
-    module.fail_json(msg=f"{about or service}: {refusal}", reasons=refusal.reasons)
+    module.fail_json(msg=f"{about or service}: {refusal}\n{advice}".rstrip(), reasons=refusal.reasons)
 
 
 def predict(module: AnsibleModule, options: Mapping[str, Any], adapter: Adapter, lock: Lock) -> list[str]:

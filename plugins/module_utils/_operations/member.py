@@ -39,6 +39,10 @@ ARGUMENTS: dict[str, Any] = {
     "restoring": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 120},
 }
+PENDING = (
+    "The new configuration is already on this host and applies at the member's next start. "
+    "If another member failed to start with it, revert the change and deploy again before this one restarts."
+)
 
 
 def wait(params: Mapping[str, Any]) -> None:
@@ -108,6 +112,7 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
     start, successor = time.monotonic(), ""
     reasons: list[str] = []
     enabled: list[member.Step] = []
+    changed = any(effect != "none" for effect in params["effects"].values())
     try:
         if params["restoring"] and not module.check_mode:
             host_lock.release(params["units"])
@@ -116,7 +121,6 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
         if module.check_mode:
             units = member.read_units(params["units"])
         else:
-            changed = any(effect != "none" for effect in params["effects"].values())
             units, enabled = member.prepare(params["units"], enable=params["state"] == "started", changed=changed)
         if params["state"] == "started":
             steps = member.plan(units, {**params["effects"], **pending_effects(params["guard"], services)})
@@ -132,7 +136,7 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
             if unit.lacks_autostart:
                 module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
     except guard.Refused as refusal:
-        refusals.fail(module, params["service"], refusal)
+        refusals.fail(module, params["service"], refusal, advice=PENDING if changed else "")
     except (Failed, Refused) as error:
         module.fail_json(msg=str(error))
     module.exit_json(
