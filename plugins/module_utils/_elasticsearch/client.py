@@ -15,6 +15,7 @@ from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import cached_property
 from http import HTTPStatus
 from typing import Any
 
@@ -36,6 +37,11 @@ _CONCURRENCY = 8
 
 class Client(members.Client):
     """A client for the members' REST APIs."""
+
+    @cached_property
+    def read_order(self) -> list[str]:
+        """The members to read from. The last one that responded is first, so a dead member costs only one timeout."""
+        return list(self.members)
 
     def explain(self, status: int, text: str, method: str) -> str:
         """Extract the error message from an Elasticsearch JSON error response."""
@@ -143,7 +149,7 @@ def read(
             raise rest.UnreachableError(str(error)) from error
 
     try:
-        return rest.failover(list(client.members), attempt, idempotent=True, retry_for=retry_for)
+        return rest.failover(client.read_order, attempt, idempotent=True, retry_for=retry_for)
     except rest.UnavailableError as error:
         raise Failed(str(error)) from error
 

@@ -87,7 +87,7 @@ class Cluster:
     """A minimal fake of the Elasticsearch API key endpoints for one user."""
 
     def __init__(self) -> None:
-        self.members, self.ca = {"a": "https://a:9200"}, "/ca"
+        self.members, self.read_order, self.ca = {"a": "https://a:9200"}, ["a"], "/ca"
         self.keys: dict[str, dict[str, Any]] = {}
         self.methods: list[str] = []
         self.refusal: Failed | None = None
