@@ -168,7 +168,9 @@ def test_rolling_restart_and_primary_removal_lose_no_data(shards: Shards) -> Non
     assert shards.lab.address(removed) not in shards.cli("cluster nodes")
     assert shards.cli("get test:restart") == "kept"
     shards.lab.run(removed, "rm -rf /var/lib/redis/holdfast")
+    # This run also reverts the setting, so the member joins in a run that restarts the others.
     assert_succeeded(shards.play("site"))
+    assert {shards.cli("config get io-threads", host).split()[1] for host in MEMBERS} == {"1"}
     assert_succeeded(shards.play("verify"))
     assert shards.zones() == ["a", "b", "c"]
 

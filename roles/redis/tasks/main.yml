@@ -28,6 +28,10 @@
       ansible.builtin.include_tasks: main/bootstrap.yml
       when: __redis_member.standing == 'unformed' and (__redis_member.asked or __redis_bootstrap_blockers | length == 0)
 
+    - name: Add the new members before the others restart
+      ansible.builtin.include_tasks: main/join_shards.yml
+      when: __redis_shards and not ansible_check_mode and __redis_joins_and_restarts
+
     - name: Start or restart the member
       holdfast.platform.member:
         service: redis
@@ -43,10 +47,9 @@
       when: __redis_shards and (__redis_changes | select('true') | length > 0)
       run_once: true
       vars:
-        __redis_hosts: "{{ ansible_play_hosts | map('extract', hostvars) }}"
         __redis_changes: >-
-          {{ (__redis_hosts | map(attribute='__redis_member.pending', default=false))
-          + (__redis_hosts | map(attribute='__redis_run.changed', default=false)) }}
+          {{ (__redis_in_run | map(attribute='__redis_member.pending', default=false))
+          + (__redis_in_run | map(attribute='__redis_run.changed', default=false)) }}
 
     - name: Reconcile users, settings and the Sentinel
       holdfast.platform.redis_state:

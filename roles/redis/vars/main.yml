@@ -175,6 +175,13 @@ __redis_adopted: >-
   {{ __redis_names | map('regex_replace', '$', '/redis') | intersect(site_adopt | default([]) | holdfast.platform.listed)
   | map('regex_replace', '/redis$', '') }}
 
+# Whether this run both adds a member and restarts an existing one.
+__redis_joins_and_restarts: >-
+  {{ __redis_in_run | selectattr('__redis_member.standing', 'equalto', 'joinable') | length > 0
+  and 'restart' in __redis_in_run | selectattr('__redis_member.standing', 'equalto', 'member') | map(attribute='__redis_bundle.effects')
+  | map('dict2items') | flatten | selectattr('key', 'equalto', __redis_unit) | map(attribute='value') }}
+__redis_in_run: "{{ ansible_play_hosts | map('extract', hostvars) }}"
+
 # Members that have data or are not part of this run. In check mode, a new host has no certificate to query them; a real run would join them.
 __redis_bootstrap_blockers: >-
   {{ __redis_names | difference(ansible_play_hosts | map('extract', hostvars) | selectattr('__redis_member.standing', 'defined')
