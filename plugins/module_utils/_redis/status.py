@@ -30,7 +30,7 @@ def build_report(facts: Mapping[str, str], members: Mapping[str, str], *, sharde
         replica = parse_fields(facts.get(f"slave{number}", ""))
         if name := names.get(cluster.join_address(replica.get("ip", ""), replica.get("port"))):
             lags[name] = max(0, int(facts["master_repl_offset"]) - int(replica["offset"]))
-    role, outage = "primary" if is_primary else "replica", _outage(facts) if sharded else ""
+    role, outage = "primary" if is_primary else "replica", _outage(facts) if sharded and serving else ""
     return Report(serving, problems, role, is_primary, sharded, lags=lags, lag_unit="bytes", outage=outage)
 
 

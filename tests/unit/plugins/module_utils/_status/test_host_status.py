@@ -108,6 +108,11 @@ def test_a_lost_redis_shard_is_an_outage_while_the_cluster_state_is_ok(slots, ou
     assert (report.serving, report.outage) == (True, outage)
 
 
+def test_a_redis_node_that_has_not_joined_reports_no_outage():
+    facts = {"role": "master", "cluster_state": "fail", **SLOTS, "cluster_slots_assigned": "0"}
+    assert redis.build_report(facts, {}, sharded=True).outage == ""
+
+
 def test_the_redis_primary_knows_the_lag_of_its_replicas():
     facts = {
         "role": "master",
