@@ -77,9 +77,6 @@ def test_postgresql(own, lag, serving, problem):
     assert (report.serving, "".join(report.problems)) == (serving, problem)
 
 
-SLOTS = {"cluster_slots_assigned": "16384", "cluster_slots_fail": "0"}
-
-
 @pytest.mark.parametrize(
     ("facts", "sharded", "serving", "problems"),
     [
@@ -87,12 +84,15 @@ SLOTS = {"cluster_slots_assigned": "16384", "cluster_slots_fail": "0"}
         ({"role": "master", "min_slaves_good_slaves": "0"}, False, False, 1),
         ({"role": "slave", "master_link_status": "up", "min_slaves_good_slaves": "0"}, False, True, 0),
         ({"role": "slave", "master_link_status": "down"}, False, True, 1),
-        ({"role": "master", "cluster_state": "fail", **SLOTS}, True, False, 1),
+        ({"role": "master", "cluster_state": "fail"}, True, False, 1),
     ],
 )
 def test_redis(facts, sharded, serving, problems):
     report = redis.build_report(facts, {}, sharded=sharded)
     assert (report.serving, len(report.problems)) == (serving, problems)
+
+
+SLOTS = {"cluster_slots_assigned": "16384", "cluster_slots_fail": "0"}
 
 
 @pytest.mark.parametrize(
