@@ -287,6 +287,7 @@ class Client:
             raise ValueError(
                 f"urls: {', '.join(invalid) or 'empty'}: expected https://<address>:<port> for each member"
             )
+        self._read_urls = list(self.urls)
         self._transport = Transport(lambda: tls_context(ca_path, client_cert, client_key), keep_alive=self.keep_alive)
         self._headers = {"Accept": "application/json", **({} if username is None else basic_auth(username, password))}
 
@@ -331,11 +332,11 @@ class Client:
     ) -> tuple[str, Any]:
         """Send a GET request to each member in turn; return the first member that responds, and its response.
 
-        retry_for: seconds to keep retrying an unresponsive cluster, after which UnavailableError is raised. timeout:
-        seconds for each request.
+        The next call starts with that member, so a dead member costs only one timeout. retry_for: seconds to keep
+        retrying an unresponsive cluster, after which UnavailableError is raised. timeout: seconds for each request.
         """
 
         def attempt(url: str) -> tuple[str, Any]:
             return url, self.request(url, path, timeout=timeout)
 
-        return failover(list(self.urls), attempt, idempotent=True, retry_for=retry_for, sleep=sleep)
+        return failover(self._read_urls, attempt, idempotent=True, retry_for=retry_for, sleep=sleep)

@@ -206,6 +206,15 @@ def test_client_reports_a_redirect_and_does_not_follow_it(start: Start, certific
     assert other.requests == []
 
 
+def test_client_reads_from_the_member_that_last_responded(start: Start, certificate: Path) -> None:
+    failing, working = start(), start()
+    client = rest.Client([f"{failing.url}/lost?", f"{working.url}/204?"], ca_path=str(certificate))
+    urls = list(client.urls)
+    assert [client.first(path)[0] for path in ("/a", "/b")] == [urls[1], urls[1]]
+    assert failing.paths == ["/lost?/a"]
+    assert client.urls == urls, "callers rely on the order"
+
+
 def test_status_follows_redirects_without_credentials(start: Start, transport: rest.Transport) -> None:
     member, other = start(), start()
     assert transport.status(f"{member.url}/redirect?{other.url}/redirect?/503", {"Authorization": "hunter2"}) == 503
