@@ -184,7 +184,7 @@ __redis_in_run: "{{ ansible_play_hosts | map('extract', hostvars) }}"
 
 # Members that have data or are not part of this run. In check mode, a new host has no certificate to query them; a real run would join them.
 __redis_bootstrap_blockers: >-
-  {{ __redis_names | difference(ansible_play_hosts | map('extract', hostvars) | selectattr('__redis_member.standing', 'defined')
+  {{ __redis_names | difference(__redis_in_run | selectattr('__redis_member.standing', 'defined')
   | selectattr('__redis_member.standing', 'equalto', 'unformed') | map(attribute='inventory_hostname')) }}
 
 # An expression evaluates each variable once, so these name redis_members and not __redis_names.
