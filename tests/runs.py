@@ -8,6 +8,9 @@ from __future__ import annotations
 import re
 import subprocess
 
+#: The guard's refusal says this if it has undone the change that needed the restart.
+ROLLED_BACK = "This run's changes to the member's files were rolled back"
+
 
 def assert_succeeded(done: subprocess.CompletedProcess[str]) -> str:
     """Assert that a run succeeded and return its output."""

@@ -1,3 +1,4 @@
 ---
 minor_changes:
-  - A refused restart now says that the new configuration is already on the host and applies at the member's next start.
+  - When the guard refuses a restart, the run's change to that member's files is rolled back, so that a crash or reboot cannot activate it.
+    In your own roles, pass the ``rollback`` result of ``bundle`` to ``member``.

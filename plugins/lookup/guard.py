@@ -44,6 +44,7 @@ EXAMPLES = r"""
     units: [shop.service]
     effects: "{{ shop_bundle.effects }}"
     bundles: [shop]
+    rollback: "{{ shop_bundle.rollback }}"
     ready: {url: "https://{{ address }}:8443/", ca: /etc/holdfast/ca.crt}
     guard: "{{ lookup('holdfast.platform.guard', 'shop') }}"
 """

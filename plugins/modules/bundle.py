@@ -160,6 +160,13 @@ generation:
   description: The active generation.
   type: int
   returned: success
+rollback:
+  description:
+    - The value for O(holdfast.platform.member#module:rollback).
+    - Empty unless this task replaced an earlier generation with one that needs a restart.
+  type: dict
+  returned: success
+  version_added: 0.3.0
 drift:
   description: The paths that were changed manually since the last run, with the type of change.
   type: list

@@ -53,6 +53,14 @@ options:
     type: list
     elements: str
     default: []
+  rollback:
+    version_added: 0.3.0
+    description:
+      - The change to undo if O(guard) refuses the restart, so that a crash or reboot cannot activate a configuration
+        that another member failed to start with.
+      - Pass the bundle's RV(holdfast.platform.bundle#module:rollback).
+    type: dict
+    default: {}
   ready:
     description: The member's readiness probe. Without one, the member is ready once its units are running.
     type: dict
@@ -107,6 +115,7 @@ EXAMPLES = r"""
     units: [etcd.service]
     effects: "{{ __etcd_bundle.effects }}"
     bundles: [etcd]
+    rollback: "{{ __etcd_bundle.rollback }}"
     ready:
       url: https://10.77.1.11:2379/health
       ca: /etc/holdfast/pki/etcd/ca.crt

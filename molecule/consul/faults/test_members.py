@@ -11,7 +11,7 @@ import time
 import pytest
 
 from molecule.consul.conftest import MEMBERS, WIPE_DATA, Consul
-from tests.runs import assert_succeeded
+from tests.runs import ROLLED_BACK, assert_succeeded
 from tests.waiting import eventually
 
 
@@ -42,6 +42,7 @@ def test_no_server_stops_while_another_is_down(consul: Consul) -> None:
         refused = consul.play("site", "--limit", "data-a1", *option)
         assert refused.returncode == 2
         assert "data-a1 cannot be stopped now: data-c1 " in refused.stdout
+        assert ROLLED_BACK in refused.stdout
         assert consul.lab.run("data-a1", "systemctl show -P ExecMainStartTimestampMonotonic consul") == started_at
     finally:
         consul.lab.run("data-c1", "systemctl start consul")

@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 from molecule.elasticsearch.conftest import MEMBERS, Search
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import ROLLED_BACK, assert_succeeded, assert_unchanged
 
 pytestmark = pytest.mark.full
 
@@ -70,7 +70,9 @@ def test_an_unknown_setting_stops_only_one_member(search: Search) -> None:
         untouched = [host for host in MEMBERS if search.start_time(host) == started[host]]
         assert len(untouched) == 2
         assert search.admin_get("/_cluster/health", untouched[0])["number_of_nodes"] == 2
-        assert "The new configuration is already on this host" in failed.stdout, failed.stdout[-3000:]
+        assert ROLLED_BACK in failed.stdout, failed.stdout[-3000:]
+        search.lab.run(untouched[0], SYNC)
+        assert keystore_names(search, untouched[0]) == ["keystore.seed"]
     finally:
         assert_succeeded(search.play("site"))
     search.wait_healthy()

@@ -13,7 +13,7 @@ import pytest
 from molecule.elasticsearch.conftest import APP, MEMBERS, Search
 from tests.chaos.ledger import Ledger, writing
 from tests.integration.conftest import ROOT
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import ROLLED_BACK, assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 #: Endpoints that show the temporary exclusions of a removal.
@@ -82,6 +82,7 @@ def test_no_member_stops_while_another_is_down(search: Search) -> None:
         assert refused.returncode == 2
         assert "data-a1 cannot be stopped now: " in refused.stdout
         assert "data-c1 is unreachable: " in refused.stdout
+        assert ROLLED_BACK in refused.stdout
         assert search.start_time("data-a1") == started
     finally:
         search.lab.run("data-c1", "systemctl start elasticsearch")

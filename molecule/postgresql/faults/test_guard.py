@@ -184,6 +184,8 @@ def test_refuses_when_another_controller_holds_postgresql_lock(lab: RunningLab, 
 def test_refuses_when_another_controller_holds_etcd_lock(lab: RunningLab, etcd: Etcd) -> None:
     with converge_afterwards(lab), lock_held(etcd, "/holdfast/etcd/guard/lock"):
         assert_refused(lab, "etcd", "alice@laptop, process 7 has held the lock for data-x9")
+        # The other controller may be about to restart the members with these files.
+        assert all("SNAPSHOT_COUNT=10002" in lab.run(host, "cat /etc/default/etcd") for host in MEMBERS)
 
 
 @contextmanager

@@ -12,7 +12,7 @@ import pytest
 
 from molecule.rabbitmq.conftest import EMPTY, MEMBERS, Cluster
 from tests.integration.conftest import ROOT
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import ROLLED_BACK, assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 STOP = "systemctl mask --runtime -q rabbitmq-server; systemctl kill -s KILL rabbitmq-server"
@@ -54,6 +54,7 @@ def test_the_guard_refuses_restarts_while_a_member_is_down(rabbitmq: Cluster) ->
         assert result.returncode == 2
         assert f"{up} cannot be stopped now: " in result.stdout, result.stdout[-3000:]
         assert f"{down} is down" in result.stdout
+        assert ROLLED_BACK in result.stdout
     finally:
         rabbitmq.lab.run(down, START, timeout=300)
     rabbitmq.wait_until_healthy()

@@ -11,7 +11,7 @@ import shlex
 import pytest
 
 from molecule.redis.conftest import CLI, MEMBERS, Redis
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import ROLLED_BACK, assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 
@@ -88,6 +88,7 @@ def test_guard_blocks_restart_while_replica_is_down(redis: Redis) -> None:
         result = redis.play("site", *changed)
         assert result.returncode == 2
         assert f"{up} cannot be stopped now: {down} is down" in result.stdout, result.stdout[-3000:]
+        assert ROLLED_BACK in result.stdout
     finally:
         redis.lab.run(down, "systemctl unmask --runtime -q redis-server; systemctl start redis-server")
     eventually(redis.is_converged, 120, "all replicas follow one primary", pause=0.5)

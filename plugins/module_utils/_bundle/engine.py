@@ -37,7 +37,7 @@ from . import store as bundle_store
 from .plan import Refused, State
 from .store import ROOT, Store, carried_out
 
-__all__ = ["Refused", "carried_out", "run", "take_back"]
+__all__ = ["Refused", "carried_out", "run", "take_back", "undo"]
 
 ACTIVATE_TIMEOUT = 120
 # Lock timeout for the confirmation and the rollback timer. The transaction that they decide on may still be running.
@@ -75,6 +75,22 @@ def run(
                 return _Transaction(store, request, contents, check=check, diff=diff).run()
     except Interrupted as interrupted:
         raise Refused(f"{interrupted}; the next run of this bundle will clean up.") from interrupted
+
+
+def undo(rollback: Mapping[str, Any], root: Path = ROOT) -> None:
+    """Restore the generation that an apply replaced, and delete the one that it added. Effects stay pending.
+
+    rollback: from the result of that apply. Raises Refused if the bundle has changed since, or OSError.
+    """
+    store = Store(rollback["name"], root)
+    request = {"op": "roll_back", "generation": rollback["generation"]}
+    with bundle_store.host_lock(root, store.name):
+        undone = store.current_state()
+        if undone["txid"] != rollback["txid"]:
+            raise Refused(f"another run has changed bundle {store.name} since.")
+        _Transaction(store, request, {}, check=False, diff=False).run()
+        # Otherwise, repeated attempts would push the working generation out of those that the host keeps.
+        store.delete_generation(undone["generation"])
 
 
 class _Transaction:
@@ -269,6 +285,7 @@ class _Transaction:
             effects=effects,
             effect=bundle_plan.strongest(effects),
             generation=self.store.current(),
+            rollback={},
         )
 
     def _diff(self, plan: bundle_plan.Plan) -> list[dict[str, str]]:
@@ -289,6 +306,10 @@ class _Transaction:
             if manifest != current:
                 store.write_generation(number, manifest)  # only the effects or validators have changed
             return
+        # A rollback would delete an unmanaged file that this change replaces.
+        is_reversible = store.current() not in (0, number) and not self._replaced_originals(plan.steps)
+        if self.request["op"] == "apply" and is_reversible and "restart" in plan.effects.values():
+            self.result["rollback"] = {"name": store.name, "generation": store.current(), "txid": self.txid}
         confirm_within = self.request.get("confirm_within") if plan.steps else None
         journal: dict[str, Any] = {
             "txid": self.txid,
@@ -334,6 +355,7 @@ class _Transaction:
             self.result.update(changed=True, effects=effects, effect=bundle_plan.strongest(effects))
         if deferred:
             self.store.write_deferred({})
+            self.result["rollback"] = {}  # the previous configuration does not match these certificates
 
     def _number(self, manifest: bundle_plan.Manifest, current: bundle_plan.Manifest) -> int:
         """Return the generation number: the rollback target, the current one if the files match, or a new one."""
@@ -358,10 +380,14 @@ class _Transaction:
             store.write_generation(journal["generation"], manifest)
         _advance(store, journal, "swapping")
 
+    def _replaced_originals(self, steps: Sequence[bundle_plan.Step]) -> list[bundle_plan.Step]:
+        """Return the steps that replace an unmanaged file."""
+        managed = (self.store.generation(self.store.current()) or {}).get("files", {})
+        return [step for step in steps if step.before["type"] == "file" and step.path not in managed]
+
     def _save_originals(self, steps: Sequence[bundle_plan.Step]) -> None:
         """Save the unmanaged files that the bundle replaces as generation 0, which is kept permanently."""
-        managed = (self.store.generation(self.store.current()) or {}).get("files", {})
-        replaced = [step for step in steps if step.before["type"] == "file" and step.path not in managed]
+        replaced = self._replaced_originals(steps)
         if not replaced:
             return
         for step in replaced:
@@ -419,7 +445,7 @@ def roll_back(store: Store, journal: Mapping[str, Any], reason: str) -> None:
             _activate(journal["activate"])
     files.sweep(journal["stages"], [])
     if journal["new"]:
-        (store.generations / f"{journal['generation']}.json").unlink(missing_ok=True)
+        store.delete_generation(journal["generation"])
     store.write_outcome(txid=journal["txid"], confirmed=False, reason=reason)
     watch.disarm(store)
     bundle_store._step("remove the journal")

@@ -174,6 +174,9 @@ class Store:
     def write_generation(self, number: int, record: dict[str, Any]) -> None:
         write_durably(self.generations / f"{number}.json", json.dumps(record, sort_keys=True))
 
+    def delete_generation(self, number: int) -> None:
+        (self.generations / f"{number}.json").unlink(missing_ok=True)
+
     # -- journal, pending effects and outcome ------------------------------------------------------------------------
     def journal(self) -> dict[str, Any] | None:
         return read_json(self.directory / "journal.json")
@@ -248,7 +251,7 @@ class Store:
         current = self.current()
         for number in self.numbers()[:-keep]:
             if number != current:
-                (self.generations / f"{number}.json").unlink()
+                self.delete_generation(number)
         records = [self.originals() or {}, *(self.generation(number) or {} for number in self.numbers())]
         used = {state["sha256"] for record in records for state in record.get("files", {}).values()}
         for path in self.objects.iterdir():

@@ -41,6 +41,10 @@ class Refused(Failed):
         self.reasons = reasons
 
 
+class Locked(Refused):
+    """Another controller holds the cluster's lock."""
+
+
 class State(Protocol):
     """The state of a cluster at one moment, and the decisions derived from it."""
 
@@ -164,7 +168,7 @@ def acquire_lock(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -
         elif foreign_since is None:
             foreign_since = clock.now()
         elif clock.now() - foreign_since > lock.wait_timeout:
-            raise Refused(name, [f"another controller is active: {holder}"])
+            raise Locked(name, [f"another controller is active: {holder}"])
         clock.sleep(1)
 
 

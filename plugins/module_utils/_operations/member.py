@@ -25,6 +25,7 @@ ARGUMENTS: dict[str, Any] = {
     "units": {"type": "list", "elements": "str", "required": True},
     "effects": {"type": "dict", "default": {}},
     "bundles": {"type": "list", "elements": "str", "default": []},
+    "rollback": {"type": "dict", "default": {}},
     "ready": {
         "type": "dict",
         "options": {
@@ -43,6 +44,7 @@ PENDING = (
     "The new configuration is already on this host and applies at the member's next start. "
     "If another member failed to start with it, revert the change and deploy again before this one restarts."
 )
+ROLLED_BACK = "This run's changes to the member's files were rolled back. The next deployment applies them again."
 
 
 def wait(params: Mapping[str, Any]) -> None:
@@ -107,6 +109,21 @@ def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], servi
     return guard.stop(adapter, lock, request, lambda: apply_steps(params, remaining))
 
 
+def roll_back(params: Mapping[str, Any], refusal: guard.Refused) -> str:
+    """Undo the change that needed the refused restart, so that a crash cannot activate it. Returns the outcome."""
+    # Another controller may have found the same files in place, and be about to restart the member with them.
+    if not params["rollback"] or isinstance(refusal, guard.Locked):
+        return PENDING
+    from .._bundle import engine  # noqa: PLC0415 - compiling it would slow down every call
+
+    try:
+        engine.undo(params["rollback"])
+        run(["systemctl", "daemon-reload"])
+    except (Failed, Refused, OSError) as error:
+        return f"The rollback failed: {error}\n{PENDING}"
+    return ROLLED_BACK
+
+
 def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services) -> None:
     """Run the operation and end the module."""
     start, successor = time.monotonic(), ""
@@ -136,7 +153,7 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
             if unit.lacks_autostart:
                 module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
     except guard.Refused as refusal:
-        refusals.fail(module, params["service"], refusal, advice=PENDING if changed else "")
+        refusals.fail(module, params["service"], refusal, advice=roll_back(params, refusal) if changed else "")
     except (Failed, Refused) as error:
         module.fail_json(msg=str(error))
     module.exit_json(

@@ -41,6 +41,7 @@
     units: ["{{ __alertmanager_unit }}"]
     effects: "{{ __alertmanager_bundle.effects }}"
     bundles: [alertmanager]
+    rollback: "{{ __alertmanager_bundle.rollback }}"
     ready:
       url: "{{ __alertmanager_url }}/-/ready"
       ca: "{{ __alertmanager_pki }}/ca.crt"

@@ -36,6 +36,7 @@
     units: "{{ __consul_units }}"
     effects: "{{ __consul_bundle.effects }}"
     bundles: [consul]
+    rollback: "{{ __consul_bundle.rollback }}"
     guard: "{{ __consul_guard }}"
   register: __consul_run
 

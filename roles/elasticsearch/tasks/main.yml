@@ -33,6 +33,7 @@
     units: "{{ __elasticsearch_units }}"
     effects: "{{ __elasticsearch_bundle.effects }}"
     bundles: [elasticsearch]
+    rollback: "{{ __elasticsearch_bundle.rollback }}"
     ready: "{{ __elasticsearch_ready }}"
     guard: "{{ __elasticsearch_guard }}"
     timeout: 300

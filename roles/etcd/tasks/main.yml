@@ -42,6 +42,7 @@
         # A member that has just bootstrapped or joined already started with the current files.
         effects: "{{ __etcd_bundle.effects | combine({} if __etcd_member.standing == 'member' else {__etcd_unit: 'none'}) }}"
         bundles: [etcd]
+        rollback: "{{ __etcd_bundle.rollback }}"
         ready:
           url: "https://{{ __etcd_self.address }}:{{ etcd_client_port }}/health"
           ca: "{{ __etcd_login.ca }}"

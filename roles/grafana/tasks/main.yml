@@ -53,6 +53,7 @@
     units: ["{{ __grafana_unit }}"]
     effects: "{{ __grafana_bundle.effects }}"
     bundles: [grafana]
+    rollback: "{{ __grafana_bundle.rollback }}"
     ready: {url: "{{ __grafana_url }}/api/health", ca: "{{ __grafana_pki }}/ca.crt"}
     timeout: "{{ __grafana_start_timeout }}"
   when: __grafana_has_database and inventory_hostname == __grafana_first_stopped

@@ -38,6 +38,7 @@
     units: ["{{ __jaeger_unit }}"]
     effects: "{{ __jaeger_bundle.effects | combine({__jaeger_unit: 'restart'} if __jaeger_binary.binaries | default([]) else {}) }}"
     bundles: [jaeger]
+    rollback: "{{ __jaeger_bundle.rollback }}"
     ready: "{{ __jaeger_ready }}"
     guard: "{{ __jaeger_guard }}"
   when: __jaeger_probe.problems | length > 0

@@ -42,6 +42,7 @@
     units: ["{{ __loki_unit }}"]
     effects: "{{ __loki_bundle.effects }}"
     bundles: [loki]
+    rollback: "{{ __loki_bundle.rollback }}"
     ready: "{{ __loki_ready }}"
     guard: "{{ __loki_guard }}"
   when: __loki_probe.problems | length > 0

@@ -35,6 +35,7 @@
     units: ["{{ __prometheus_unit }}"]
     effects: "{{ __prometheus_bundle.effects }}"
     bundles: [prometheus]
+    rollback: "{{ __prometheus_bundle.rollback }}"
     ready:
       url: "{{ __prometheus_url }}/-/ready"
       ca: "{{ __prometheus_pki }}/ca.crt"

@@ -65,6 +65,7 @@
           {{ __rabbitmq_bundle.effects | combine({__rabbitmq_unit: 'none'} if __rabbitmq_member.begins else {},
           {__rabbitmq_backup_timer: 'none'} if __rabbitmq_restoring | default(false) else {}) }}
         bundles: [rabbitmq]
+        rollback: "{{ __rabbitmq_bundle.rollback }}"
         ready: "{{ __rabbitmq_ready }}"
         guard: "{{ __rabbitmq_guard }}"
         timeout: 300

@@ -38,6 +38,7 @@
         units: "{{ __redis_units }}"
         effects: "{{ __redis_bundle.effects | combine(__redis_member.effects) }}"
         bundles: [redis]
+        rollback: "{{ __redis_bundle.rollback }}"
         guard: "{{ __redis_guard }}"
       register: __redis_run
 

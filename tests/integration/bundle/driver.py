@@ -5,6 +5,7 @@
 """Test driver that runs as root on a lab host: calls a copy of the engine, kills it at each step, checks the result.
 
 driver.py call < {"request", "contents": {hash: base64}, "check", "diff"}      -> the result, or {"refused", ...}
+driver.py undo < the `rollback` of a result                                    -> {} or {"refused"}
 driver.py snapshot < {"tree"}                                                  -> {path: attributes}
 driver.py kill_everywhere < {"tree", "root"}                                   -> {"steps": [...], "wrong": [...]}
 driver.py race < {"tree", "root", "rounds"}                                    -> {"confirmed", "rolled_back", "wrong"}
@@ -60,6 +61,14 @@ def call(payload: dict) -> dict:
         return {"refused": str(refusal), **refusal.facts}
     except OSError as error:
         return {"refused": f"OSError: {error}"}
+
+
+def undo(rollback: dict) -> dict:
+    try:
+        engine.undo(rollback)
+    except engine.Refused as refusal:
+        return {"refused": str(refusal)}
+    return {}
 
 
 def check_and_apply(payload: dict) -> dict:
@@ -361,6 +370,7 @@ if __name__ == "__main__":
     store.LOCK_WAIT = 1.0
     actions = {
         "call": call,
+        "undo": undo,
         "check_and_apply": check_and_apply,
         "snapshot": lambda payload: snapshot(Path(payload["tree"]), identity=False),
         "kill_everywhere": kill_everywhere,

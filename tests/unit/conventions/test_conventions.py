@@ -75,6 +75,18 @@ def test_services_that_install_mirror_artifacts_declare_binaries() -> None:
     assert {service.name for service in services if service.binaries} == artifact_users | {"kubernetes"}
 
 
+def test_guarded_deployments_roll_back_a_refused_change() -> None:
+    calls = [
+        (path.relative_to(ROOT / "roles").parts[0], task["holdfast.platform.member"])
+        for pattern in ("*/tasks/main.yml", "*/tasks/main/*.yml")
+        for path in (ROOT / "roles").glob(pattern)
+        for task in rules.tasks(rules.load(path))
+        if {"guard", "bundles"} <= set(task.get("holdfast.platform.member", {}))
+    ]
+    assert len(calls) > 10
+    assert [role for role, call in calls if f"__{role}_bundle.rollback" not in call.get("rollback", "")] == []
+
+
 def test_each_role_runs_in_a_lab() -> None:
     files = {name(path): path.read_text() for path in TRACKED if path.name in ("site.yml", "service.yml")}
     deployed = {

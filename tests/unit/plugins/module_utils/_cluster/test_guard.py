@@ -209,7 +209,7 @@ def test_stop_is_refused_when_another_run_outlasts_the_lock_timeout() -> None:
         r"another controller is active: alice@laptop, process 7 has held the lock for c "
         r"\(process 2 on that host\) since noon"
     )
-    with pytest.raises(guard.Refused, match=message):
+    with pytest.raises(guard.Locked, match=message):
         cluster.stop()
     assert cluster.log == ["announce", "release"]
     assert cluster.wait_timeout < cluster.now < 2 * cluster.wait_timeout
