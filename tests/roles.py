@@ -16,6 +16,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
+import pytest
 import yaml
 
 ROOT = Path(__file__).parents[1]
@@ -93,6 +94,14 @@ def evaluate_in_role(
         results[task] = json.loads(part[part.index("{") : part.rindex("}") + 1])["msg"]
     assert results.keys() == templates.keys(), run.stdout + run.stderr
     return results
+
+
+def private_state() -> list[str]:
+    """Return a prefix that runs a command with an empty /var/lib, where `member` counts refusals, or skip the test."""
+    prefix = ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount -t tmpfs tmpfs /var/lib && exec "$@"', "sh"]
+    if subprocess.run(["env", *prefix, "true"], capture_output=True, check=False).returncode:
+        pytest.skip("this machine does not allow user namespaces")
+    return prefix
 
 
 def load_script(path: str) -> ModuleType:

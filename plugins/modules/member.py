@@ -56,8 +56,8 @@ options:
   rollback:
     version_added: 0.3.0
     description:
-      - The change to undo if O(guard) refuses the restart, so that a crash or reboot cannot activate a configuration
-        that another member failed to start with.
+      - The change to undo if the restart is refused, so that a crash or reboot cannot activate a configuration that
+        another member failed to start with.
       - Pass the bundle's RV(holdfast.platform.bundle#module:rollback).
     type: dict
     default: {}
@@ -97,6 +97,12 @@ options:
     type: str
     choices: [started, stopped]
     default: started
+  failed_member:
+    version_added: 0.3.0
+    description:
+      - A member that failed earlier in this rolling restart. If set, the module refuses to stop a unit.
+      - It is set automatically for a task that has C(throttle=1) and no O(guard).
+    type: str
   restoring:
     version_added: 0.2.0
     description: Whether the call is a step of a restore, and releases the units that the restore kept stopped.

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 from molecule.consul.conftest import Consul, shop_token
-from tests.runs import assert_succeeded
+from tests.runs import ROLLED_BACK, assert_succeeded
 from tests.waiting import eventually
 
 HOST = "app-c1"
@@ -42,6 +42,23 @@ def test_anonymously_registered_services_are_preserved(consul: Consul) -> None:
     eventually(lambda: "Permission denied" in lab.run(HOST, register_command, check=False), 10, "a token is required")
     assert services(consul) == {"shop", "legacy"}
     lab.run(HOST, "CONSUL_HTTP_TOKEN=$(cat) consul services deregister -id legacy", shop_token(consul))
+
+
+def test_a_setting_that_prevents_startup_stops_only_one_agent(consul: Consul) -> None:
+    """`consul validate` accepts a listen address that the host does not have."""
+    lab, address = consul.lab, "192.0.2.1"
+    agents, pid = lab.group("consul_agent"), "systemctl show -P MainPID consul"
+    before = {host: lab.run(host, pid) for host in agents}
+    setting = json.dumps({"consul_agent_settings": {"addresses": {"dns": address}}})
+    try:
+        result = consul.play("site", "-e", setting, tags="consul_agent")
+        assert result.returncode == 2
+        (failed,) = [host for host in agents if lab.run(host, pid) != before[host]]
+        assert f"aborted because {failed} failed earlier in this run" in result.stdout, result.stdout[-3000:]
+        assert ROLLED_BACK in result.stdout
+        assert [host for host in agents if address in lab.run(host, "cat /etc/consul.d/agent.json")] == [failed]
+    finally:
+        assert_succeeded(consul.play("site", tags="consul_agent"))
 
 
 def test_removing_an_agent_deregisters_its_services(consul: Consul) -> None:

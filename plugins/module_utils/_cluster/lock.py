@@ -190,7 +190,7 @@ class Lock:
             holder = self._take()
         failed = None if holder else self._read("failed")
         if failed and self.same_run(failed[0]) and failed[0].host != self.me.host:
-            raise Failed(f"aborted because {failed[0].host} failed earlier in this run: see the error for that host")
+            raise Failed(failed_earlier(failed[0].host))
         return holder
 
     def _take(self) -> Holder | None:
@@ -296,6 +296,11 @@ class Unlocked(Lock):
 
     def current_holder(self) -> None:
         """Return None: there is no holder."""
+
+
+def failed_earlier(member: str) -> str:
+    """Explain why a rolling restart ends after this member."""
+    return f"aborted because {member} failed earlier in this run: see the error for that host"
 
 
 def _holder(value: str) -> Holder:

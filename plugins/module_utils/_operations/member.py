@@ -16,6 +16,7 @@ from .._bundle import store
 from .._bundle.plan import Refused
 from .._cluster import guard, guard_spec, host_lock, member, refusals
 from .._cluster.hooks import Services
+from .._cluster.lock import failed_earlier
 from .._host.journal import last_log_lines
 from .._host.run import Failed, run
 from .._host.wait import until
@@ -37,6 +38,7 @@ ARGUMENTS: dict[str, Any] = {
     },
     "state": {"type": "str", "choices": ["started", "stopped"], "default": "started"},
     "guard": guard_spec.OPTION,
+    "failed_member": {"type": "str"},
     "restoring": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 120},
 }
@@ -86,6 +88,8 @@ def predict(module: AnsibleModule, options: Mapping[str, Any] | None, services: 
 def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], services: Services) -> str:
     """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
     stops = member.interrupted_units(steps)
+    if stops and params["failed_member"]:
+        raise guard.Refused("this member", [failed_earlier(params["failed_member"])])
     if not params["guard"]:
         apply_steps(params, steps)
         return ""

@@ -39,6 +39,7 @@
     units: [consul.service]
     effects: "{{ __consul_agent_bundle.effects }}"
     bundles: [consul_agent]
+    rollback: "{{ __consul_agent_bundle.rollback }}"
     ready: "{{ __consul_agent_ready }}"
   # Running agents restart one at a time. Ansible evaluates this even when a rotation skips the tasks above.
   throttle: "{{ ('restart' in (__consul_agent_bundle.effects | default({})).values() and not __consul_agent_host.install) | int }}"

@@ -61,6 +61,7 @@
     units: "{{ ([__kong_proxy_unit] if __kong_is_data_plane else []) + [__kong_unit] }}"
     effects: "{{ __kong_bundle.effects }}"
     bundles: [kong]
+    rollback: "{{ __kong_bundle.rollback }}"
     ready: {url: "{{ __kong_ready }}", ca: "{{ __kong_pki }}/ca.crt"}
   # Running members restart one at a time. New ones start together: data planes wait for their control planes.
   throttle: "{{ 1 if __kong_bundle.generation | default(0) > 1 and __kong_bundle.effects[__kong_unit] | default('') == 'restart' else 0 }}"

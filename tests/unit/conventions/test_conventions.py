@@ -75,13 +75,13 @@ def test_services_that_install_mirror_artifacts_declare_binaries() -> None:
     assert {service.name for service in services if service.binaries} == artifact_users | {"kubernetes"}
 
 
-def test_guarded_deployments_roll_back_a_refused_change() -> None:
+def test_rolling_restarts_roll_back_a_refused_change() -> None:
     calls = [
-        (path.relative_to(ROOT / "roles").parts[0], task["holdfast.platform.member"])
+        (path.relative_to(ROOT / "roles").parts[0], call)
         for pattern in ("*/tasks/main.yml", "*/tasks/main/*.yml")
         for path in (ROOT / "roles").glob(pattern)
         for task in rules.tasks(rules.load(path))
-        if {"guard", "bundles"} <= set(task.get("holdfast.platform.member", {}))
+        if "bundles" in (call := task.get("holdfast.platform.member", {})) and ("guard" in call or "throttle" in task)
     ]
     assert len(calls) > 10
     assert [role for role, call in calls if f"__{role}_bundle.rollback" not in call.get("rollback", "")] == []

@@ -23,11 +23,9 @@ from ansible_collections.holdfast.platform.plugins.module_utils._builtin import 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.keys import current_guard
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import hooks
-from tests.roles import ROOT
+from tests.roles import ROOT, private_state
 
 PASSWORD = "correct-horse-battery"
-#: Runs a command with an empty /var/lib, where `member` counts refusals.
-PRIVATE = ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount -t tmpfs tmpfs /var/lib && exec "$@"', "sh"]
 
 
 @dataclass
@@ -149,18 +147,17 @@ def ledger(tmp_path: Path, certificate: Path) -> Iterator[Ledger]:
 
 @pytest.mark.ansible
 def test_own_guard_refuses_and_allows_a_restart(ledger: Ledger) -> None:
-    if subprocess.run(["env", *PRIVATE, "true"], capture_output=True, check=False).returncode:
-        pytest.skip("this machine does not allow user namespaces")
+    private = private_state()
     ledger.lags["c"] = 7
     refused = """
 - block: [ansible.builtin.include_role: {name: acme.ledger.ledger}]
   module_defaults: {holdfast.platform.member: {timeout: 1}}
   rescue: [ansible.builtin.assert: {that: "ledger_run.reasons == ['c is 7 entries behind']"}]
 """
-    assert "ledger: a cannot be stopped now: c is 7 entries behind" in ledger.play(refused, *PRIVATE)
+    assert "ledger: a cannot be stopped now: c is 7 entries behind" in ledger.play(refused, *private)
     assert (ledger.leader, (ledger.directory / "calls").read_text()) == ("a", "daemon-reload\n")
     ledger.lags.clear()
-    ledger.play("- ansible.builtin.include_role: {name: acme.ledger.ledger}", *PRIVATE)
+    ledger.play("- ansible.builtin.include_role: {name: acme.ledger.ledger}", *private)
     assert ledger.leader == "b"
     assert "restart -- ledger.service" in (ledger.directory / "calls").read_text()
 
