@@ -44,22 +44,39 @@ def report(lab: RunningLab) -> dict[str, Any]:
     return dict(json.loads(as_postgres(lab, leader(lab), f"{PROGRAM} report"))["stores"])
 
 
+def last_archived(store: dict[str, Any]) -> str:
+    """Return the newest segment in a store's report. A cluster restored over another one has a second WAL archive."""
+    return max(str(archive["max"]) for archive in store["archive"] if archive["max"])
+
+
+def switch_wal(lab: RunningLab, host: str) -> str:
+    """Write a WAL record, switch the segment, and return its name."""
+    sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
+    return as_postgres(lab, host, f'psql -XAtq -F " " -c "{sql}"').split()[1]
+
+
+def archive_segment(lab: RunningLab) -> str:
+    """Switch the leader's WAL segment, wait until all stores have it, and return its name."""
+    segment = switch_wal(lab, leader(lab))
+    deadline = time.monotonic() + 90
+    while any(last_archived(store) < segment for store in report(lab).values()):
+        assert time.monotonic() < deadline, f"{segment} is not in every store"
+        time.sleep(1)
+    return segment
+
+
 def test_every_store_has_a_full_backup_and_its_wal(lab: RunningLab) -> None:
     stores = report(lab)
     assert sorted(stores) == sorted(STORES)
     for store in stores.values():
         latest = store["backups"][-1]
         assert (latest["type"], latest["error"]) == ("full", False)
-        assert store["archive"][0]["max"] >= latest["archive"]["stop"]
+        assert last_archived(store) >= latest["archive"]["stop"]
 
 
 def test_wal_reaches_every_store_soon_after_it_was_written(lab: RunningLab) -> None:
-    sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
-    segment = as_postgres(lab, leader(lab), f'psql -XAtq -F " " -c "{sql}"').split()[1]
     start = time.monotonic()
-    while not all(str(store["archive"][0]["max"]) >= segment for store in report(lab).values()):
-        assert time.monotonic() - start < 90, f"{segment} is not in every store"
-        time.sleep(1)
+    archive_segment(lab)
     print(f"WAL in both stores after {time.monotonic() - start:.1f} s")
 
 

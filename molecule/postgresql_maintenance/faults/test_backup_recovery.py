@@ -19,8 +19,8 @@ from molecule.postgresql.faults.test_restore import (
     sql,
     wait_until_healthy,
 )
-from molecule.postgresql.tests.test_backup import report
-from molecule.postgresql_maintenance.faults.test_backup_store import store_down, switch_wal, wal_queue_limit
+from molecule.postgresql.tests.test_backup import last_archived, report, switch_wal
+from molecule.postgresql_maintenance.faults.test_backup_store import store_down, wal_queue_limit
 from tests.integration.conftest import RunningLab
 from tests.integration.postgresql_client import Cluster
 from tests.waiting import eventually
@@ -39,12 +39,7 @@ def commit_and_archive(lab: RunningLab, host: str, row: str) -> None:
     sql(lab, host, f"INSERT INTO app.copied VALUES ('{row}')")
     segment = switch_wal(lab, host)
     eventually(
-        lambda: any(
-            entry["max"] >= segment
-            for store in report(lab).values()
-            if not store.get("error")
-            for entry in store["archive"]
-        ),
+        lambda: any(last_archived(store) >= segment for store in report(lab).values() if not store.get("error")),
         240,
         f"a store has {segment}",
     )

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from molecule.postgresql.tests.test_backup import USER, as_postgres, leader, report, sftp
+from molecule.postgresql.tests.test_backup import USER, as_postgres, last_archived, leader, report, sftp, switch_wal
 from tests.integration.conftest import ROOT, RunningLab
 from tests.waiting import eventually
 
@@ -54,12 +54,6 @@ def labels(lab: RunningLab, store: str) -> list[str]:
     return [backup["label"] for backup in report(lab)[store]["backups"]]
 
 
-def switch_wal(lab: RunningLab, host: str) -> str:
-    """Write a WAL record, switch the segment, and return its name."""
-    sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
-    return as_postgres(lab, host, f'psql -XAtq -F " " -c "{sql}"').split()[1]
-
-
 def test_backup_goes_to_other_store_and_verify_reports_the_outage(lab: RunningLab) -> None:
     with store_down(lab):
         before = labels(lab, OTHER)
@@ -81,15 +75,11 @@ def test_backup_goes_to_other_store_and_verify_reports_the_outage(lab: RunningLa
 def test_wal_queues_for_a_down_store_then_skips_it(lab: RunningLab) -> None:
     host = leader(lab)
     count_ready = "ls /var/lib/postgresql/*/holdfast/pg_wal/archive_status | grep -c ready || true"
-
-    def last_archived() -> str:
-        return str(report(lab)[OTHER]["archive"][0]["max"])
-
     before = labels(lab, DOWN)
     with store_down(lab), wal_queue_limit(lab, host, 3 << 24):
         first = switch_wal(lab, host)
         eventually(
-            lambda: last_archived() >= first,
+            lambda: last_archived(report(lab)[OTHER]) >= first,
             120,
             "the other store has the segment while it is queued for the one that is down",
         )
@@ -97,7 +87,7 @@ def test_wal_queues_for_a_down_store_then_skips_it(lab: RunningLab) -> None:
         assert lab.run(host, f"cat {STATE}/missed.json 2>/dev/null || true").strip() in ("", "{}")
         last = [switch_wal(lab, host) for _ in range(4)][-1]
         eventually(lambda: int(lab.run(host, count_ready)) == 0, 240, "the WAL queue is empty")
-        assert last_archived() >= last
+        assert last_archived(report(lab)[OTHER]) >= last
         assert list(json.loads(lab.run(host, f"cat {STATE}/missed.json"))) == [DOWN]
 
     check = lab.play(VERIFY, "--tags", "postgresql")

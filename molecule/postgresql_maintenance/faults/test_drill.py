@@ -14,7 +14,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from molecule.postgresql.tests.test_backup import as_postgres, leader, report
+from molecule.postgresql.tests.test_backup import archive_segment, as_postgres, leader, report
 from tests.integration.conftest import ROOT, RunningLab
 
 DRILL, BACKUP = ROOT / "playbooks/drill.yml", ROOT / "playbooks/backup.yml"
@@ -49,18 +49,6 @@ def leftovers(lab: RunningLab) -> str:
     units = "systemctl list-units --all --no-legend 'holdfast-postgresql-drill*'"
     passphrase = "grep -rl cipher-pass /var/lib/holdfast /etc/pgbackrest 2>/dev/null"
     return lab.run(SPARE, f"ls -d {paths} 2>/dev/null; {units}; {passphrase}", check=False)
-
-
-def archive_segment(lab: RunningLab) -> str:
-    """Write a WAL record, switch the segment, wait until all stores have it, and return its name."""
-    host = leader(lab)
-    sql = "SELECT pg_logical_emit_message(true, 'test', 'x'), pg_walfile_name(pg_switch_wal())"
-    name = as_postgres(lab, host, f'psql -XAtq -F " " -c "{sql}"').split()[1]
-    deadline = time.monotonic() + 90
-    while any(store["archive"][0]["max"] < name for store in report(lab).values()):
-        assert time.monotonic() < deadline, f"{name} is not archived"
-        time.sleep(1)
-    return name
 
 
 @contextmanager
