@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from molecule.etcd.conftest import MEMBERS, Etcd
 from tests.runs import ROLLED_BACK, assert_succeeded
+from tests.waiting import eventually
 
 BAD_VALUE = "fortnight"
 
@@ -21,7 +22,7 @@ def test_the_other_members_keep_a_configuration_that_starts(etcd: Etcd) -> None:
             assert len(intact) == 2
         assert etcd.lab.run(intact[0], "systemctl show -P NeedDaemonReload etcd").strip() == "no"
         etcd.lab.run(intact[0], "systemctl restart etcd")
-        assert etcd.ctl("--command-timeout=30s put /test/quorum kept", intact[0]).strip() == "OK"
+        eventually(lambda: "OK" in etcd.ctl("put /test/quorum kept", intact[0]), 30, "the cluster accepts a write")
     finally:
         assert_succeeded(etcd.play("site"))
     assert_succeeded(etcd.play("verify"))
