@@ -120,8 +120,8 @@ def pid_namespaces(lab: RunningLab) -> dict[str, str]:
     """Map each PID namespace to its host or to the controller."""
     names = {os.readlink("/proc/self/ns/pid"): "controller"}  # noqa: PTH115
     for name, container in lab.containers.items():
-        container.reload()
-        names[os.readlink(f"/proc/{container.attrs['State']['Pid']}/ns/pid")] = name  # noqa: PTH115
+        current = container.client.containers.get(container.name)  # `make drill` replaces the spare host's container
+        names[os.readlink(f"/proc/{current.attrs['State']['Pid']}/ns/pid")] = name  # noqa: PTH115
     return names
 
 
