@@ -249,14 +249,25 @@ def test_unreachable_stores_fail_the_run_only_if_each_needs_a_backup(
         assert f'_finished_timestamp_seconds{{service="postgresql",stanza="x",store="{store}"}} {stop}\n' in text
 
 
-def test_new_cluster_does_not_expire_the_wal_of_a_previous_cluster(script: ModuleType) -> None:
+@pytest.mark.parametrize(
+    ("previous", "current", "wal_retention"),
+    [
+        pytest.param((3, 2, 1), (0,), 4, id="both within the recovery window"),
+        pytest.param((15, 8, 6, 5), (2, 1, 0), 6, id="the window starts in the previous cluster"),
+        pytest.param((30, 22), (15, 8, 1, 0), 3, id="the window has left the previous cluster"),
+    ],
+)
+def test_wal_retention_covers_the_recovery_window_across_clusters(
+    script: ModuleType, previous: tuple[int, ...], current: tuple[int, ...], wal_retention: int
+) -> None:
+    """pgBackRest keeps the WAL of that many of the store's latest full backups, whichever cluster they belong to."""
     stored = [
         backup_info | {"database": {"id": number}}
-        for number, ages in ((1, (3, 2, 1)), (2, (0,)))
+        for number, ages in ((1, previous), (2, current))
         for backup_info in backups_aged(*days(*ages))
     ]
     known = {"db": [{"id": 1, "system-id": 71}, {"id": 2, "system-id": 72}], "backup": stored, "archive": []}
-    assert script.plan_store_retention(known, NOW.timestamp(), 7) == ([], 3)
+    assert script.plan_store_retention(known, NOW.timestamp(), 7) == ([], wal_retention)
 
 
 def test_damaged_backup_is_not_retained_in_place_of_a_valid_one(script: ModuleType) -> None:

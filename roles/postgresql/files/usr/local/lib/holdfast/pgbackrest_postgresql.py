@@ -77,10 +77,10 @@ def filter_by_cluster(held: Mapping[str, Any], system: str) -> dict[str, Any]:
 
 
 def plan_store_retention(held: Mapping[str, Any], now: float, days: int) -> tuple[list[str], int]:
-    """Apply `plan_retention` to each cluster in a store. pgBackRest takes one WAL retention, so use the largest."""
+    """Apply `plan_retention` to each cluster in a store. For WAL retention, pgBackRest counts the backups of all."""
     systems = {str(entry["system-id"]) for entry in held["db"]}
     plans = [plan_retention(filter_by_cluster(held, system)["backup"], now, days) for system in sorted(systems)]
-    return [label for expired, _ in plans for label in expired], max(wal_retention for _, wal_retention in plans)
+    return [label for expired, _ in plans for label in expired], plan_retention(held["backup"], now, days)[1]
 
 
 def foreign_cluster(held: Mapping[str, Any], system: str, confirmed: Mapping[str, Any]) -> str:
