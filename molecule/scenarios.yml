@@ -6,9 +6,9 @@ scenarios:
   alerts: {minutes: 13}
   base: {minutes: 7}
   ca_rotation: {minutes: 32, mirror: &full [consul, collector]}
-  consul: {minutes: 11, mirror: [consul]}
+  consul: {minutes: 14, mirror: [consul]}
   elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
-  etcd: {minutes: 7}
+  etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
