@@ -49,6 +49,7 @@ class ActionModule(ActionBase):
             "missing": [] if version else [package],
             "versions": {package: version} if version else {},
             "effects": {"grafana-server.service": "restart"},
+            "rollback": {},
             "steps": [("restart" if version else "start") + " grafana-server.service"],
             "packages": [f"{package} {version} -> {offered}"] if offered else [],
             "leads": host == "db1",
