@@ -46,7 +46,7 @@ def report(lab: RunningLab) -> dict[str, Any]:
 
 def last_archived(store: dict[str, Any]) -> str:
     """Return the newest segment in a store's report. A cluster restored over another one has a second WAL archive."""
-    return max(str(archive["max"]) for archive in store["archive"] if archive["max"])
+    return max((str(archive["max"]) for archive in store["archive"] if archive["max"]), default="")
 
 
 def switch_wal(lab: RunningLab, host: str) -> str:
