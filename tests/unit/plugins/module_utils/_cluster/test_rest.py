@@ -67,7 +67,7 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(self.path.encode())
         self.close_connection |= name == "truncated"
 
-    do_GET = do_PUT = _respond  # noqa: N815 - names of the standard library
+    do_GET = do_POST = do_PUT = _respond  # noqa: N815 - names of the standard library
 
     def log_message(self, *_: object) -> None:
         """Suppress the request log."""
@@ -213,6 +213,27 @@ def test_client_reads_from_the_member_that_last_responded(start: Start, certific
     assert [client.first(path)[0] for path in ("/a", "/b")] == [urls[1], urls[1]]
     assert failing.paths == ["/lost?/a"]
     assert client.urls == urls, "callers rely on the order"
+
+
+def test_client_waits_for_a_slow_response_but_not_for_a_frozen_member(
+    start: Start, certificate: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    timeouts = []
+    connect = socket.create_connection
+
+    def record(address: tuple[str, int], timeout: float, *others: object) -> socket.socket:
+        timeouts.append(timeout)
+        return connect(address, timeout, *others)
+
+    monkeypatch.setattr(socket, "create_connection", record)
+    monkeypatch.setattr(rest, "CONNECT_TIMEOUT", 0.5)
+    slow = start()
+    client = rest.Client([slow.url], ca_path=str(certificate))
+    assert client.request(slow.url, "/slow", method="POST", timeout=5) == "/slow"
+    with socket.create_server(("127.0.0.1", 0)) as frozen, pytest.raises(rest.UnreachableError) as raised:
+        client.request(f"https://127.0.0.1:{frozen.getsockname()[1]}", "/a", method="POST", timeout=5)
+    assert not isinstance(raised.value, rest.ResponseLostError), "a write can go to another member"
+    assert timeouts == [0.5, 0.5]
 
 
 def test_status_follows_redirects_without_credentials(start: Start, transport: rest.Transport) -> None:
