@@ -11,6 +11,14 @@
     defer: true
   register: __loki_host
 
+- name: Refuse an installed version that is too old
+  ansible.builtin.assert:
+    that: __loki_host.versions.loki | default(__loki_oldest) | regex_search('[0-9]+[.][0-9]+') is version(__loki_oldest, '>=')
+    fail_msg: >-
+      Loki {{ __loki_oldest }} or later is required, but {{ __loki_host.versions.loki | default('none') }} is installed. Run `holdfast upgrade loki`
+    quiet: true
+  any_errors_fatal: true
+
 - name: Install the missing package
   ansible.builtin.include_tasks: main/install.yml
   when: __loki_host.missing | length > 0

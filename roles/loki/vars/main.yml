@@ -15,6 +15,7 @@ __loki_access:
   key: "{{ __loki_pki }}/loki.key"
 __loki_keep: "{{ loki_keep | holdfast.platform.typed('loki_keep') }}"
 
+__loki_oldest: "3.4"      # the configuration enables time sharding, which is new in 3.4
 # Debian's own package with this name is a genetics tool, in version 2. The pin and the pattern exclude it.
 __loki_pin: "{{ loki_version | default('3', true) | string }}"
 __loki_repository: {package: loki=3.*, source: "{{ loki_repository | default({}, true) }}", variable: loki_repository}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -48,6 +49,15 @@ def test_only_a_new_member_is_installed_in_the_newest_member_s_version(
     assert "db1" in run.hosts("member")
 
 
+def test_old_loki_is_not_reconfigured_but_can_be_upgraded(tmp_path: Path) -> None:
+    installed = {"db1": "3.10.0", "db2": "3.3.2", "db3": "3.4.0"}
+    run = play("loki", tmp_path / "deploy", installed=installed)
+    assert set(re.findall(r"Loki 3.4 or later is required, but (\S+) is installed", run.output)) == {"3.3.2"}
+    assert run.calls == []
+    run = play("loki", tmp_path / "upgrade", entry="upgrade", installed=installed, offered="3.10.0")
+    assert "db2" in run.hosts("upgrade"), run.output
+
+
 def test_version_of_unreachable_members_is_not_guessed(tmp_path: Path) -> None:
     run = play("loki", tmp_path, "--limit", "db1", installed={"db2": "unreachable"})
     assert "the version of the cluster is unknown: db2 cannot be queried" in run.output
@@ -56,7 +66,12 @@ def test_version_of_unreachable_members_is_not_guessed(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("version", "message"),
-    [("3.9", "db2 has 3.10.0. Loki cannot be downgraded"), ("4", "series of Loki 3"), (3.1, "write a quoted version")],
+    [
+        ("3.9", "db2 has 3.10.0. Loki cannot be downgraded"),
+        ("4", "series of Loki 3"),
+        (3.1, "write a quoted version"),
+        ("3.3.2", "3.4 is the oldest supported version"),
+    ],
 )
 def test_refused_version_is_pinned_on_no_member(tmp_path: Path, version: object, message: str) -> None:
     installed = {"db1": "3.9.1", "db2": "3.10.0", "db3": "3.9.1"}

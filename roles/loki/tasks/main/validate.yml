@@ -9,7 +9,10 @@
 
 - name: Check that the version is supported
   ansible.builtin.assert:
-    that: loki_version is not float and __loki_pin is match('3([.][0-9]+){0,2}$')
-    fail_msg: 'loki_version: write a quoted version or series of Loki 3, such as "3.7.6" or "3.7"; other major versions are not supported'
+    that:
+      - loki_version is not float
+      - __loki_pin is match('3([.][0-9]+){0,2}$')
+      - __loki_pin == '3' or __loki_pin is version(__loki_oldest, '>=')
+    fail_msg: 'loki_version: write a quoted version or series of Loki 3, such as "3.7.6" or "3.7"; {{ __loki_oldest }} is the oldest supported version'
     quiet: true
   any_errors_fatal: true
