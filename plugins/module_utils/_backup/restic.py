@@ -262,14 +262,16 @@ def list_backups(settings: Settings, repository: str, *, demanded: bool = False)
 
 
 def list_all_backups(settings: Settings) -> dict[str, list[StoredBackup] | str]:
-    """Map each repository to its backups, or to its read error."""
-    listings: dict[str, list[StoredBackup] | str] = {}
-    for name in settings.repositories:
+    """Map each repository to its backups, or to its read error. The repositories are read in parallel."""
+
+    def read(repository: str) -> list[StoredBackup] | str:
         try:
-            listings[name] = list_backups(settings, name)
+            return list_backups(settings, repository)
         except BackupError as error:
-            listings[name] = str(error)
-    return listings
+            return str(error)
+
+    with ThreadPoolExecutor() as pool:
+        return dict(zip(settings.repositories, pool.map(read, settings.repositories)))
 
 
 def digest(path: Path) -> str:
