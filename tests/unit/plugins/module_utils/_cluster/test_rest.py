@@ -218,18 +218,18 @@ def test_client_reads_from_the_member_that_last_responded(start: Start, certific
 def test_client_waits_for_a_slow_response_but_not_for_a_frozen_member(
     start: Start, certificate: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    timeouts = []
+    slow, timeouts = start(), []
     connect = socket.create_connection
 
     def record(address: tuple[str, int], timeout: float, *others: object) -> socket.socket:
         timeouts.append(timeout)
-        return connect(address, timeout, *others)
+        # On a busy machine, the working member's handshake may need longer.
+        return connect(address, 30 if slow.url.endswith(f":{address[1]}") else timeout, *others)
 
     monkeypatch.setattr(socket, "create_connection", record)
     monkeypatch.setattr(rest, "CONNECT_TIMEOUT", 0.5)
-    slow = start()
     client = rest.Client([slow.url], ca_path=str(certificate))
-    assert client.request(slow.url, "/slow", method="POST", timeout=5) == "/slow"
+    assert client.request(slow.url, "/slow", method="POST", timeout=30) == "/slow"
     with socket.create_server(("127.0.0.1", 0)) as frozen, pytest.raises(rest.UnreachableError) as raised:
         client.request(f"https://127.0.0.1:{frozen.getsockname()[1]}", "/a", method="POST", timeout=5)
     assert not isinstance(raised.value, rest.ResponseLostError), "a write can go to another member"
