@@ -36,7 +36,7 @@ Result = TypeVar("Result")
 
 #: Request timeout in seconds. Members respond from memory, so a slow response means that the member is unhealthy.
 REQUEST_TIMEOUT = 5
-#: The longest that a `Client` waits for a connection and its TLS handshake, however long the response may take.
+#: The longest wait for a connection and for its TLS handshake, however long the response may take.
 CONNECT_TIMEOUT = 15
 _REDIRECTS, _MAX_REDIRECTS = (301, 302, 303, 307, 308), 10
 #: In TLS 1.3, a server rejects a client certificate only after the client has sent its request (RFC 8446, 4.4.2.4).
@@ -154,7 +154,7 @@ class Transport:
                 scheme, address, target, query, _ = urlsplit(url + path)
                 connection = self._take_idle((scheme, address))
                 reused = connection is not None
-                connection = connection or self._connect(scheme, address, timeout)
+                connection = connection or self._connect(scheme, address, min(timeout, CONNECT_TIMEOUT))
                 connection.sock.settimeout(read_timeout or timeout)
                 try:
                     connection.request(method, f"{target or '/'}?{query}" if query else target, data, headers)
@@ -305,15 +305,13 @@ class Client:
         Raises UnreachableError if there is no response (ResponseLostError if the request may have arrived), and
         FailedError if the response is an error or cannot be trusted. All errors include the address.
         """
-        timeout = self.timeout if timeout is None else timeout
         response = self._transport.send(
             url,
             path,
             method=method,
             data=None if body is None else json.dumps(body).encode(),
             headers=self._headers if body is None else {**self._headers, "Content-Type": "application/json"},
-            timeout=min(timeout, CONNECT_TIMEOUT),
-            read_timeout=timeout,
+            timeout=self.timeout if timeout is None else timeout,
             idempotent=self.idempotent or method == "GET",
         )
         if response.status >= HTTPStatus.MULTIPLE_CHOICES:
