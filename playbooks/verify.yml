@@ -29,6 +29,18 @@
         verify_wrong: ["the host is unreachable: {{ verify_collected.host.error }}"]
       when: verify_collected.host.error | length > 0
 
+    - name: Check the off-site bucket without ending the run
+      block:
+        - name: Check the off-site bucket
+          ansible.builtin.import_tasks: tasks/offsite_bucket.yml
+          vars:
+            offsite_operation: check
+            offsite_hosts: "{{ ansible_play_hosts | map('extract', hostvars) | rejectattr('verify_answers', 'defined') | map(attribute='inventory_hostname') }}"
+      rescue:
+        - name: Save the problem for the final report
+          ansible.builtin.set_fact:
+            verify_wrong: "{{ verify_wrong | default([]) + ['off-site bucket: ' ~ offsite_result.msg | default('the check failed')] }}"
+
 - name: Verify every service
   ansible.builtin.import_playbook: "{{ lookup('holdfast.platform.plays', 'verify') }}"
 

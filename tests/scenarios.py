@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -24,9 +25,12 @@ class Scenario:
     minutes: int | None = None
     mirror: Sequence[str] = ()
     vendor: str = ""
+    command: str = ""
 
     def missing(self) -> str:
         """Return why this machine cannot run the scenario, or an empty string if it can."""
+        if self.command and not shutil.which(self.command):
+            return f"{self.command} is not installed"
         reason = vendor.unavailable_reason(self.vendor) if self.vendor else ""
         return f"{self.vendor}: {reason}" if reason else ""
 

@@ -23,6 +23,7 @@ def host(zone: str, error: str = "", more: dict[str, Any] | None = None, **membe
         "expected": list(members),
         "members": {} if error else {service: asdict(report) for service, report in members.items()},
         "backups": [],
+        "offsite_synced": {},
         "certificates": {},
         "reboot": "",
         "journal": {},

@@ -75,6 +75,7 @@ class ActionModule(MembersAction):
             "expected": [service.name for service in self.services(host, only) if service.observable],
             "members": reports,
             "backups": result.get("backups", []),
+            "offsite_synced": result.get("offsite_synced", {}),
             "certificates": result.get("certificates", {}),
             "reboot": result.get("reboot", ""),
             "journal": result.get("journal", {}),

@@ -84,21 +84,29 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
         return {}
     config_dir, script_dir = f"/etc/holdfast/backup/{service}", f"/usr/local/lib/holdfast/{service}"
     names = {"place": config_dir, **spec}
+    stores = [repository for repository in repositories if "bucket" not in repository]
     root = str(Path("/data", spec["directory"]))
     settings = {
         "service": service,
         "cluster": spec["cluster"],
         "produce": spec["produce"],
         "environment": spec["environment"],
-        "repositories": {repository["name"]: f"sftp:{repository['name']}:{root}" for repository in repositories},
+        "repositories": {repository["name"]: f"sftp:{repository['name']}:{root}" for repository in stores},
         "password_file": f"{config_dir}/passphrase",
         "ssh_config": f"{config_dir}/ssh_config",
         "every": max(repository["every"] for repository in repositories),
         "keep": spec["keep"],
     }
-    hosts = [line for repository in repositories for line in repository["known_hosts"]]
-    ssh_config = "".join(_HOST.format(**repository) for repository in repositories) + _ALL.format(**names)
+    ca = {}
+    for bucket in (repository for repository in repositories if "bucket" in repository):
+        path = Path(bucket["path"], spec["directory"])
+        settings["repositories"][bucket["name"]] = f"s3:{bucket['endpoint']}/{bucket['bucket']}{path}"
+        settings["s3"] = _s3_settings(bucket, f"{config_dir}/offsite-ca.crt")
+        ca = {"offsite-ca.crt": bucket["ca"]} if bucket["ca"] else {}
+    hosts = [line for repository in stores for line in repository["known_hosts"]]
+    ssh_config = "".join(_HOST.format(**repository) for repository in stores) + _ALL.format(**names)
     private = {
+        **ca,
         "key": spec["ssh_key"] + "\n",
         "known_hosts": "\n".join(hosts) + "\n",
         "passphrase": spec["passphrase"] + "\n",
@@ -109,6 +117,16 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
         **{f"{config_dir}/{name}": _file(text, mode="0600") for name, text in private.items()},
         f"{script_dir}/backup": _file(f"#!/usr/bin/python3\n{SCRIPT.read_text(encoding='utf-8')}", mode="0755"),
         **_systemd_units({**names, "program": f"{script_dir}/backup {config_dir}/settings.json"}),
+    }
+
+
+def _s3_settings(bucket: Mapping[str, Any], ca_file: str) -> dict[str, Any]:
+    """Return restic's options and environment for a bucket."""
+    lookup = "dns" if bucket["addressing"] == "virtual" else "path"
+    options = [f"--option=s3.region={bucket['region']}", f"--option=s3.bucket-lookup={lookup}"]
+    return {
+        "options": [*options, *([f"--cacert={ca_file}"] if bucket["ca"] else [])],
+        "environment": {"AWS_ACCESS_KEY_ID": bucket["access_key"], "AWS_SECRET_ACCESS_KEY": bucket["secret_key"]},
     }
 
 

@@ -11,8 +11,8 @@ short_description: List the backup repositories of a service
 version_added: 0.2.0
 author: [Holdfast founders (@holdfast)]
 description:
-  - Returns the SFTP connection details of every host in the C(backup_store) group. The list is empty if the group has
-    no hosts.
+  - Returns the SFTP connection details of every host in the C(backup_store) group, followed by the off-site bucket if
+    C(site_offsite) is set. The list is empty if the site has neither.
   - The private key is the service's C(backup_ssh) secret, and the repository passphrase is its C(backup) secret.
   - Reads only the inventory and the secrets backend, never facts.
 options:
@@ -26,15 +26,17 @@ options:
 EXAMPLES = r"""
 - name: Show where PostgreSQL keeps its backups
   ansible.builtin.debug:
-    msg: "{{ lookup('holdfast.platform.backup_repositories', 'postgresql') }}"
+    msg: "{{ lookup('holdfast.platform.backup_repositories', 'postgresql') | map(attribute='name') }}"
 """
 
 RETURN = r"""
 _raw:
   description:
-    - A single item, the list of repositories sorted by name. With C(query), use the first item.
+    - A single item, the list of repositories. With C(query), use the first item.
     - A repository has C(name), C(address), C(zone), C(port), C(user), C(path), C(known_hosts) (lines with the backup
       store's SSH host key) and C(every) (the backup interval in seconds, from the service's descriptor).
+    - The bucket has the name C(offsite) and no C(zone), C(user) or C(known_hosts). It also has the keys of
+      C(site_offsite), B(including the secret key), with the text of the CA in C(ca).
   type: list
   elements: list
   sample:
@@ -48,6 +50,7 @@ from ansible.errors import AnsibleError
 
 from ..plugin_utils._secrets.lookup import SecretsLookup
 from ..plugin_utils._services import backup as services_backup
+from ..plugin_utils._site import offsite
 
 
 class LookupModule(SecretsLookup):
@@ -62,8 +65,10 @@ class LookupModule(SecretsLookup):
         if backup is None:
             raise AnsibleError(f"{service} takes no backups: roles/{service}/meta/service.yml has no key 'backup'")
         hosts = self.hosts(services_backup.STORE)
+        bucket = offsite.bucket(self.inventory.setting)
+        remote = services_backup.offsite_repositories(service, bucket, hosts, backup.every)
         if not hosts:
-            return [[]]
+            return [remote]
         port = self.catalogue.port(services_backup.STORE, "sftp", self.inventory.overrides())
         keys = services_backup.public_keys(self.store, services_backup.STORE, "host_key", check=self.check)
-        return [services_backup.repositories(service, hosts, port, keys, backup.every)]
+        return [services_backup.repositories(service, hosts, port, keys, backup.every) + remote]

@@ -29,6 +29,11 @@ options:
     description: Prefix of the cluster's Patroni keys in etcd, with a trailing slash.
     type: str
     required: true
+  offsite:
+    description: The number of the off-site repository, which must be readable. V(0) if there is none.
+    type: int
+    default: 0
+    version_added: 0.3.0
   confirm_data_loss:
     description:
       - Names for which permanent data loss is confirmed. This module uses C(postgresql/) followed by the identifier
@@ -80,7 +85,7 @@ def find_previous_clusters(params: Mapping[str, Any]) -> list[data_loss.Loss]:
     argv = ["pgbackrest", "--log-level-console=off", f"--stanza={params['stanza']}", "--output=json", "info"]
     output = run([*AS_POSTGRES, *argv], timeout=300).out
     try:
-        return backup.abandoned_clusters(json.loads(output, strict=False))
+        return backup.abandoned_clusters(json.loads(output, strict=False), params["offsite"])
     except ValueError as error:
         raise Failed(f"pgbackrest info: output is not JSON (is the key wrong?): {output[:300]}") from error
 
@@ -106,6 +111,7 @@ def main() -> None:
         argument_spec={
             "stanza": {"type": "str", "required": True},
             "prefix": {"type": "str", "required": True},
+            "offsite": {"type": "int", "default": 0},
             "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
             "guard": guard_spec.OPTION,
         },

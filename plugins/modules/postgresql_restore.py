@@ -66,7 +66,7 @@ options:
     description: Label of the backup to restore. Defaults to the latest backup before the target.
     type: str
   inspections:
-    description: The results of V(inspect) from all members, for V(plan).
+    description: The results of V(inspect) from all members, for V(plan) and V(abandon).
     type: list
     elements: dict
     default: []
@@ -165,7 +165,7 @@ def plan(module: AnsibleModule) -> dict[str, Any]:
     else:
         catalog = server.read_catalog(steps.recovery_instance(params), target)
         for one in catalog.repositories:
-            if one.problem:
+            if one.problem not in ("", "missing stanza path"):  # a new repository has no data to miss
                 module.warn(f"data that exists only in repository {one.key} will not be restored: {one.problem}")
         operation = build_plan(catalog)
         choice.require_version(catalog, operation.backup, server.major_version(steps.recovery_instance(params)))

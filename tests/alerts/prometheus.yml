@@ -114,6 +114,26 @@ tests:
               summary: backup-a1 has had no new backup of redis for hours
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backuptooold
 
+  # Redis misses its off-site backups from the second hour. PostgreSQL's uploader reports for ten minutes, and then no more.
+  - interval: 5m
+    input_series:
+      - {series: 'holdfast_backup_last_success_timestamp_seconds{service="redis", repository="offsite", host="data-a1"}', values: 0x11 3600x36}
+      - {series: 'holdfast_backup_interval_seconds{service="redis", repository="offsite", host="data-a1"}', values: 3600x48}
+      - {series: 'holdfast_offsite_synced_timestamp_seconds{service="postgresql", host="data-a1"}', values: 0 300 600 stale}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: OffsiteBackupTooOld, exp_alerts: []}
+      - eval_time: 3h30m
+        alertname: OffsiteBackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: warning, service: redis}
+            exp_annotations:
+              summary: The newest off-site backup of redis is 2h 30m 0s old
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#offsitebackuptooold
+          - exp_labels: {severity: warning, service: postgresql}
+            exp_annotations:
+              summary: The newest off-site backup of postgresql is 3h 20m 0s old
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#offsitebackuptooold
+
   # The last member goes down. A job with one member is left to MemberDown.
   - interval: 1m
     input_series:

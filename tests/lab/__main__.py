@@ -19,7 +19,7 @@ from .machine import LabError
 
 def perform(arguments: argparse.Namespace) -> int:
     """Run the selected command and return the exit status."""
-    if arguments.verb in ("up", "down", "clean") and os.geteuid() != 0:
+    if arguments.verb in ("up", "bucket", "wipe", "down", "clean") and os.geteuid() != 0:
         raise LabError("a lab needs root, for its networks and container engine: run make as root")
     lab = Lab(arguments.lab)
     match arguments.verb:
@@ -27,14 +27,8 @@ def perform(arguments: argparse.Namespace) -> int:
             lab.up(arguments.site, arguments.distro)
             if arguments.lived:
                 lab.add_existing_software()
-        case "down":
-            lab.down()
-        case "clean":
-            lab.clean()
-        case "tour":
-            lab.tour()
-        case "status":
-            lab.status()
+        case "bucket" | "wipe" | "down" | "clean" | "tour" | "status":
+            getattr(lab, arguments.verb)()
         case "ssh":
             return lab.ssh(arguments.host, arguments.command)
         case "renew":

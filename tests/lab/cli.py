@@ -22,6 +22,8 @@ def parser() -> argparse.ArgumentParser:
         "--distro", default=os.environ.get("HOLDFAST_DISTRO", ""), help="NAME or POOL=NAME, separated by commas"
     )
     up.add_argument("--lived", action="store_true", help="add existing software: servers with data, firewalls, ...")
+    commands.add_parser("bucket", help="give the lab an off-site bucket")
+    commands.add_parser("wipe", help="replace all hosts with empty ones at other addresses")
     commands.add_parser("down", help="remove the lab")
     commands.add_parser("clean", help="remove all labs of this checkout and their shared resources")
     commands.add_parser("tour", help="suggest commands to try on a deployed site")

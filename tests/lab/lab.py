@@ -20,12 +20,13 @@ from contextlib import AbstractContextManager
 from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any, TypeVar, cast
+from urllib.parse import urlsplit
 
 import docker
 from docker.models.containers import Container
 from docker.models.networks import Network
 
-from . import distros, elasticsearch, engine, hosts, image, machine, network, packages, vendor
+from . import bucket, distros, elasticsearch, engine, hosts, image, machine, network, packages, vendor
 from . import site as sites
 from .cli import DEFAULT
 from .machine import LabError, log_progress
@@ -179,6 +180,23 @@ class Lab:
             self._remove_host(client, container)
         self.up(site)
 
+    def bucket(self) -> None:
+        """Start the lab's off-site bucket, next to the package cache. The next deployment backs up to it."""
+        state = self._must_exist()
+        offsite = bucket.ensure(self.home, str(urlsplit(state["packages_proxy"]).hostname))
+        self._write("lab.json", json.dumps({**state, "offsite": offsite}, indent=2) + "\n")
+
+    def wipe(self) -> None:
+        """Destroy all hosts at once, and create empty ones in another network. The secrets and the bucket remain."""
+        state, client = self._must_exist(), self._client
+        with machine.locked(self.home, f"lab '{self.name}'"):
+            running = [host for host in self.containers(client).values() if host.status == "running"]
+            in_parallel(lambda host: host.kill(signal="SIGKILL"), running)
+            chosen = network.choose(IPv4Network(state["network"]), _networks_in_use(client))
+            self._remove_objects(client)
+            self._write("lab.json", json.dumps({**state, "network": str(chosen)}, indent=2) + "\n")
+        self.up(state["site"])
+
     def _check_owner(self, client: docker.DockerClient) -> None:
         """Refuse a name that another checkout's lab uses, unless that checkout is gone. Names are machine-wide."""
         networks = client.networks.list(filters={"label": f"holdfast.lab={self.name}"})
@@ -331,6 +349,7 @@ class Lab:
         if not self.home.exists() and (client is None or not self._objects(client)):
             log_progress(f"there is no lab '{self.name}' in {self.home.parent}")
             return
+        machine.stop(bucket.process_name(self.name), seconds=5)
         if client is None and self.home.exists() and shutil.which("dockerd"):
             client = engine.ensure()
         if client is not None:

@@ -31,11 +31,13 @@ from typing import Any
 NOT_MY_TURN = 75  # exit status of a service's script when another member takes the backup (EX_TEMPFAIL)
 NO_REPOSITORY = 10  # restic's exit status (https://restic.readthedocs.io/en/stable/075_scripting.html#exit-codes)
 # Before 0.17, every error has status 1. Debian 12 has restic 0.14, and Ubuntu 24.04 has 0.16.
-NO_REPOSITORY_MESSAGE = "unable to open config file: Lstat: file does not exist"
+NO_REPOSITORY_MESSAGE = re.compile("unable to open config file: (Lstat: file|Stat: The specified key) does not exist")
 LOCKED_MESSAGE = "repository is already locked"
 LOCK_TIMEOUT, LOCK_INTERVAL = 60.0, 5.0
 CACHE = "/var/cache/holdfast/restic"
 MANIFEST = "manifest.json"
+#: The name of every service's repository in the off-site bucket.
+OFFSITE = "offsite"
 TIMERS = Path("/etc/systemd/system")
 # As in the timer's service. A task inherits the PATH of sudo, which may omit the directories that roles install to.
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -55,7 +57,7 @@ class Settings:
     produce is the script that writes the data into the directory passed as its last argument, prints its statistics
     as JSON, and may exit with NOT_MY_TURN; environment is its environment. repositories maps names to URLs.
     password_file and ssh_config hold the passphrase and the SSH settings. every is the backup interval in seconds,
-    and keep is the retention policy.
+    and keep is the retention policy. s3 has restic's `options` and `environment` for the off-site bucket.
     """
 
     service: str
@@ -68,6 +70,7 @@ class Settings:
     keep: Mapping[str, int]
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
     state: str = "/var/lib/holdfast/backup"
+    s3: Mapping[str, Any] = field(default_factory=dict, repr=False)
 
     @property
     def home(self) -> Path:
@@ -106,6 +109,16 @@ def parse_time(text: str) -> float:
     except ValueError:
         raise BackupError(f"{text!r} is not a valid time; use a format such as 2026-11-21T10:00:00Z") from None
     return (parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)).timestamp()
+
+
+def parse_target_time(text: str) -> float:
+    """Convert a past time with a time zone, as an operator types it, to Unix time. Raises BackupError."""
+    seconds = parse_time(re.sub(r"\s*UTC$", "Z", text.strip()))
+    if not re.search(r":\d\d(\.\d+)?\s*(Z|UTC|[+-]\d\d(:?\d\d)?)$", text.strip()):
+        raise BackupError(f"{text!r} has no time zone; use a format such as 2026-11-21T10:00:00Z")
+    if seconds > time.time():
+        raise BackupError(f"{text!r} is in the future; it is now {format_time(time.time())}")
+    return seconds
 
 
 def choose(backups: Sequence[StoredBackup], wanted: str = "") -> StoredBackup:
@@ -183,6 +196,9 @@ def metrics(settings: Settings, outcome: Mapping[str, Mapping[str, Any]], size: 
     series: dict[tuple[str, str], list[tuple[str, Any]]] = {
         ("success", "Whether the newest attempt worked"): [(key, int(not one["error"])) for key, one in results],
         ("time_seconds", "When the newest attempt began"): [(key, f"{one['time']:.0f}") for key, one in results],
+        ("last_success_timestamp_seconds", "When the latest successful backup began"): [
+            (key, f"{one['succeeded']:.0f}") for key, one in results if one.get("succeeded")
+        ],
         ("duration_seconds", "How long it took"): [(key, one["seconds"]) for key, one in results],
         ("interval_seconds", "Time until the next backup is due"): [
             (key, f"{interval(settings, one['time']):.0f}") for key, one in results
@@ -211,24 +227,31 @@ def restic(
 ) -> subprocess.CompletedProcess[str]:
     """Run restic on one repository, waiting up to LOCK_TIMEOUT for another client's lock. Works with 0.14 and newer.
 
-    The passphrase and the key are passed in files, never on the command line.
+    The passphrase and the keys are passed in files and in the environment, never on the command line.
     """
-    url = settings.repositories[repository]
+    url, environment = settings.repositories[repository], None
+    if url.startswith("s3:"):
+        options, environment = settings.s3["options"], {**os.environ, **settings.s3["environment"]}
+    else:
+        options = ["--option", f"sftp.command=ssh -F {settings.ssh_config} -s -- {url.split(':')[1]} sftp"]
     argv = [
-        "restic", "--repo", url, "--password-file", settings.password_file, "--cache-dir", CACHE,
-        "--option", f"sftp.command=ssh -F {settings.ssh_config} -s -- {url.split(':')[1]} sftp", "--json", *arguments,
+        "restic", "--repo", url, "--password-file", settings.password_file, "--cache-dir", CACHE, *options, "--json",
+        *arguments,
     ]  # fmt: skip
     deadline = time.monotonic() + LOCK_TIMEOUT
     while True:
         try:
             done = subprocess.run(
-                argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout, check=False
-            )
+                argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout, check=False,
+                env=environment,
+            )  # fmt: skip
         except FileNotFoundError:
             raise BackupError("restic is not installed on this host") from None
-        except subprocess.TimeoutExpired:
-            raise BackupError(f"repository {repository}: restic {arguments[0]} timed out after {timeout:g} s") from None
-        if done.returncode and NO_REPOSITORY_MESSAGE in done.stderr:
+        except subprocess.TimeoutExpired as error:
+            # restic retries most S3 errors for minutes, and prints the cause each time.
+            cause = "".join(f": {line}" for line in (error.stderr or b"").decode(errors="replace").splitlines()[-1:])
+            raise BackupError(f"repository {repository}: restic timed out after {timeout:g} s{cause}") from None
+        if done.returncode and NO_REPOSITORY_MESSAGE.search(done.stderr):
             done.returncode = NO_REPOSITORY
         # restic takes its lock before it writes anything, so the command is safe to repeat.
         if not done.returncode or LOCKED_MESSAGE not in done.stderr or time.monotonic() >= deadline:
@@ -371,20 +394,31 @@ def _replace(path: Path, text: str) -> None:
     temporary.replace(path)
 
 
+def last_success(settings: Settings, repository: str) -> float | None:
+    """Return when this host last backed up to a repository successfully, if it ever did."""
+    try:
+        result = json.loads((settings.home / "last.json").read_text(encoding="utf-8"))["repositories"][repository]
+        succeeded: float | None = result.get("succeeded") if result["error"] else result["time"]
+    except (OSError, ValueError, KeyError):
+        return None
+    return succeeded
+
+
 def backup(settings: Settings, *, demanded: bool = False) -> dict[str, Any] | None:
     """Produce a backup and upload it to all repositories in parallel, so one that fails or hangs delays no other.
 
-    Returns `manifest`, and `id`, `time`, `seconds` and `error` for each of `repositories`. Returns None if another
-    member takes the backup. Raises BackupError if no backup could be produced.
+    Returns `manifest`, and `id`, `time`, `seconds`, `error` and `succeeded` (the time of this host's latest successful
+    backup) for each of `repositories`. Returns None if another member takes the backup. Raises BackupError if no
+    backup could be produced.
     """
 
     def upload(repository: str) -> dict[str, Any]:
         start = time.time()
-        result: dict[str, Any] = {"id": "", "time": start, "error": ""}
+        result: dict[str, Any] = {"id": "", "time": start, "error": "", "succeeded": start}
         try:
             result["id"] = upload_backup(settings, repository, demanded=demanded)
         except (BackupError, ValueError, KeyError) as error:
-            result["error"] = str(error)
+            result.update(error=str(error), succeeded=last_success(settings, repository))
         return {**result, "seconds": round(time.time() - start, 1)}
 
     with backup_lock(settings):

@@ -29,6 +29,7 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
         changed=False,
         members={service: asdict(report) for service, report in reports.items()},
         backups=host.backups(),
+        offsite_synced=host.offsite_synced(),
         certificates=host.certificates(params["members"]),
         reboot=host.reboot_reason(),
         journal=journal.read(),

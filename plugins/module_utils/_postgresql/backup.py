@@ -28,16 +28,21 @@ class Policy:
     rpo: float
 
 
-def abandoned_clusters(info: Sequence[Mapping[str, Any]]) -> list[Loss]:
+def abandoned_clusters(info: Sequence[Mapping[str, Any]], offsite: int = 0) -> list[Loss]:
     """Return the clusters that a new cluster would abandon: those with the latest backup in each backup store.
 
     answer: the parsed `pgbackrest info` output for one stanza. If no store responds, an unknown loss is returned.
+    offsite: the number of the off-site repository, which is the only one with backups after the loss of a site.
     """
     losses: dict[str, float] = {}
     unreachable: list[str] = []
+    unchecked: list[Loss] = []
     for repository in (one for entry in info for one in entry.get("repo", ())):
         if repository["status"]["code"] not in (0, 1, 2, 3):  # 1 and 3: no stanza yet, 2: no backup yet
             unreachable.append(" ".join(str(repository["status"]["message"]).split()))
+            if offsite and repository["key"] == offsite:
+                message = f"cannot check the off-site bucket for backups of a previous cluster: {unreachable[-1]}"
+                unchecked.append(Loss("postgresql/offsite", message))
     for entry in info:
         systems = {(one["repo-key"], one["id"]): str(one["system-id"]) for one in entry.get("db", ())}
         latest: dict[int, tuple[float, str]] = {}
@@ -55,7 +60,7 @@ def abandoned_clusters(info: Sequence[Mapping[str, Any]]) -> list[Loss]:
         "no member has data, but the backup stores have backups of a previous cluster (latest: {}); "
         "restore it with `holdfast restore postgresql`"
     )
-    return [
+    return unchecked + [
         Loss(f"postgresql/{system}", message.format(time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(stop))))
         for system, stop in sorted(losses.items())
     ]
@@ -78,6 +83,18 @@ def describe_gap(report: Mapping[str, Any]) -> str:
     return f"no store has WAL segment {report['gap']}: an earlier backup cannot be recovered past this gap"
 
 
+def _upload_problems(policy: Policy, name: str, store: Mapping[str, Any]) -> list[str]:
+    """Return the problems of the off-site bucket's WAL. Other stores report no `lag`."""
+    problems, lag, log = [], store.get("lag", 0), "see journalctl -u holdfast-postgresql-offsite"
+    if lag is None:
+        problems.append(f"WAL is not being uploaded to store {name}; {log}")
+    elif lag > policy.rpo:
+        problems.append(f"the WAL in store {name} is {lag:.0f} s behind; {log}")
+    if store.get("gap"):
+        problems.append(f"store {name} is missing WAL segment {store['gap']}; its next backup makes it healthy again")
+    return problems
+
+
 def find_problems(policy: Policy, report: Mapping[str, Any]) -> list[str]:
     """Return the problems in `report`, the output of the backup script's `report` on the leader (ages in seconds)."""
     problems = []
@@ -97,6 +114,7 @@ def find_problems(policy: Policy, report: Mapping[str, Any]) -> list[str]:
             )
         if fulls[-1].get("error"):
             problems.append(f"the latest backup in store {name}, {fulls[-1]['label']}, has damaged pages")
+        problems += _upload_problems(policy, name, store)
     for name, entry in sorted(report["missed"].items()):
         since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(entry["since"]))
         problems.append(

@@ -12,10 +12,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from .._backup.repository import Backup, Repository
-from .._host.run import Failed, run
+from .._host.run import Failed
 from . import pgbackrest_choice as choice
 from . import recovery
 from .pgbackrest_choice import SEGMENT_BYTES
+from .repo_files import list_files
 
 SETTINGS = Path("/etc/holdfast/postgresql/backup.json")
 SEGMENT = re.compile(r"/([0-9A-F]{24})-")
@@ -48,10 +49,9 @@ def window(
 def _archived(place: recovery.Instance, archives: Sequence[str]) -> dict[str, float]:
     times = {}
     for archive in archives:
-        argv = place.pgbackrest("--output=json", "--recurse", "repo-ls", f"archive/{place.stanza}/{archive}")
-        for path, entry in json.loads(run(argv, timeout=120).out).items():
+        for path, time in list_files(place.config, 1, f"archive/{place.stanza}/{archive}", recurse=True).items():
             if segment := SEGMENT.search(path):
-                times[segment[1]] = float(entry["time"])
+                times[segment[1]] = time
     return times
 
 

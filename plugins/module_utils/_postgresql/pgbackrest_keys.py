@@ -18,6 +18,7 @@ from pathlib import Path
 
 from .._cluster.host_lock import exclusive_lock
 from .._host.run import CommandResult, Failed, run
+from .repo_files import list_files
 
 CONFIGURATIONS = "/etc/pgbackrest/stores"
 #: The lock that the backup script holds while it runs.
@@ -76,16 +77,16 @@ class Repository:
 
     def exists(self) -> bool:
         """Return whether the repository exists. The initial backup creates it with the then-current passphrase."""
-        result = self._run("repo-ls", f"backup/{self.stanza}", "")
-        if result.status:
-            raise Failed(f"store {self.store}: {' '.join((result.out + result.err).split())[-300:]}")
-        return "backup.info" in result.out.split()
+        try:
+            return "backup.info" in list_files(f"{CONFIGURATIONS}/{self.store}.conf", 1, f"backup/{self.stanza}")
+        except Failed as error:
+            raise Failed(f"store {self.store}: {error}") from error
 
     def _run(self, command: str, path: str, passphrase: str, text: str = "") -> CommandResult:
         argv = ["runuser", "-u", "postgres", "--", "pgbackrest", f"--config={CONFIGURATIONS}/{self.store}.conf"]
         argv += [f"--stanza={self.stanza}", "--log-level-console=off", "--log-level-stderr=warn", command, path]
         # The environment takes precedence over the configuration file.
-        env = {"PGBACKREST_REPO1_CIPHER_PASS": passphrase} if passphrase else {}
+        env = {"PGBACKREST_REPO1_CIPHER_PASS": passphrase}
         return run(argv, env=env, stdin=text, check=False, timeout=120)
 
 

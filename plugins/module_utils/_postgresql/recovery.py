@@ -14,7 +14,7 @@ import re
 import shlex
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
@@ -23,7 +23,7 @@ from .._host.as_owner import as_owner, make_directory, remove
 from .._host.journal import last_log_lines
 from .._host.run import Failed, run
 from .._host.wait import until
-from . import driver
+from . import driver, repo_files
 from . import pgbackrest_choice as choice
 from .driver import query
 
@@ -208,10 +208,10 @@ def read_timeline_history(
     for one in repositories:
         for archive in () if one.problem else one.archives.get(system, ()):
             path = f"archive/{place.stanza}/{archive}"
-            listing = run(place.pgbackrest(f"--repo={one.key}", "repo-ls", path), check=False, timeout=120)
-            for name in listing.out.split():
-                if name.endswith(".history"):
-                    history_files[int(name[:8], 16)] = one.key, f"{path}/{name}"
+            with suppress(Failed):  # the other repositories may have the files
+                for name in repo_files.list_files(place.config or repo_files.ALL_STORES_CONFIG, one.key, path):
+                    if name.endswith(".history"):
+                        history_files[int(name[:8], 16)] = one.key, f"{path}/{name}"
     timeline = target.timeline or max(history_files, default=1)
     if timeline == 1:
         return choice.TimelineHistory(1) if target.timeline else None

@@ -202,3 +202,8 @@ def latest_wal_by_repository(catalog: choice.Catalog, backup: choice.Backup) -> 
 def has_unusable_data(member: MemberState, system: str) -> bool:
     """Return whether a member's data must be removed because it is incomplete or from another cluster."""
     return member.data == "partial" or (member.data == "cluster" and member.system != system)
+
+
+def had_data(states: Iterable[MemberState]) -> bool:
+    """Return whether the cluster had data before the unfinished restore, so that a rollback can start it again."""
+    return any(member.operation.keep if member.operation else member.data == "cluster" for member in states)

@@ -340,8 +340,10 @@ def abandon(params: Mapping[str, Any]) -> bool:
                 shutil.rmtree(data, ignore_errors=True)  # Patroni reinitializes the member from the leader
             if preserved.exists():
                 preserved.rename(data)
-    if local.masked:
+    if local.masked and rules.had_data(map(rules.load_member_state, params["inspections"])):
         start_patroni()
+    elif local.masked:  # Patroni would bootstrap an empty cluster
+        run(["systemctl", "unmask", PATRONI])
     host_lock.release([PATRONI])
     RECORD.unlink(missing_ok=True)
     return bool(operation) or local.masked

@@ -15,6 +15,7 @@ from typing import Any
 from .._certificate import expiry
 
 _SAMPLE = re.compile(r"^holdfast_backup_(\w+)\{(.*)\} ([\d.]+)$", re.MULTILINE)
+_SYNCED = re.compile(r'^holdfast_offsite_synced_timestamp_seconds\{service="(\w+)"\} (\d+)$', re.MULTILINE)
 
 
 def parse_backups(text: str) -> list[dict[str, Any]]:
@@ -28,9 +29,8 @@ def parse_backups(text: str) -> list[dict[str, Any]]:
         {
             "service": service,
             "repository": repository,
-            "succeeded": sample.get(
-                "finished_timestamp_seconds", sample.get("time_seconds") if sample.get("success") else None
-            ),
+            "succeeded": sample.get("finished_timestamp_seconds")
+            or sample.get("time_seconds" if sample.get("success") else "last_success_timestamp_seconds"),
             "ok": bool(sample.get("success")),
             "interval": sample.get("interval_seconds"),
         }
@@ -48,6 +48,15 @@ def backups(state: Path = Path("/var/lib/holdfast")) -> list[dict[str, Any]]:
                 {**attempt, "recorded": recorded} for attempt in parse_backups(path.read_text(encoding="utf-8"))
             ]
     return attempts
+
+
+def offsite_synced(state: Path = Path("/var/lib/holdfast")) -> dict[str, float]:
+    """Return when each service's continuous archive in the off-site bucket was last complete (epoch)."""
+    synced: dict[str, float] = {}
+    for path in state.glob("*backup/metrics/offsite.prom"):
+        with suppress(OSError):
+            synced |= {service: float(when) for service, when in _SYNCED.findall(path.read_text(encoding="utf-8"))}
+    return synced
 
 
 def certificates(members: Iterable[Mapping[str, Any]], pki: Path = Path("/etc/holdfast/pki")) -> dict[str, float]:

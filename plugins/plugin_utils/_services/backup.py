@@ -10,9 +10,12 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
+from ...module_utils._backup.restic import OFFSITE
 from .._secrets import rotation
 from .._secrets.model import Policy, Secret, SecretsError, Store, placeholder, ssh_public_key
 from .._secrets.store import declared_policy
+from .._site import offsite
+from .._site.problems import InvalidValueError
 from .catalogue import Catalogue
 
 STORE = "backup_store"
@@ -78,6 +81,20 @@ def repositories(
         }
         for host in hosts
     ]
+
+
+def offsite_repositories(
+    service: str, bucket: Mapping[str, str], hosts: Sequence[Mapping[str, str]], every: timedelta
+) -> list[dict[str, Any]]:
+    """Return a list with a service's repository in the off-site bucket, if the site has one.
+
+    hosts: the backup stores. Raises InvalidValueError if one of them has the name of that repository.
+    """
+    if not bucket:
+        return []
+    if any(host["name"] == OFFSITE for host in hosts):
+        raise InvalidValueError("hosts", OFFSITE, "is the name of the off-site repository", "rename this backup store")
+    return [{**offsite.repository(bucket, service), "name": OFFSITE, "every": int(every.total_seconds())}]
 
 
 def _known_hosts_name(address: str, port: int) -> str:

@@ -26,7 +26,7 @@ from ansible.template import trust_as_template
 from .._compat.deprecated_names import DATA_LOSS_VARIABLE
 from .._runs import ansible_internals
 from .._services.catalogue import load
-from . import distributions, networks, quantities, templates
+from . import distributions, networks, offsite, quantities, templates
 from .problems import InvalidError, InvalidValueError, Problem, boolean_hint, nearest, read
 
 Option = Mapping[str, Any]
@@ -35,6 +35,7 @@ Option = Mapping[str, Any]
 _SITE: Mapping[str, Option] = {
     **{f"site_{name}": {"type": "networks"} for name in ("admin", "clients", "pod_network", "service_network")},
     **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "network_policies", "ports", "secrets")},
+    offsite.VARIABLE: {"type": "offsite", "no_log": True},
     "site_distribution": {"type": "str", "choices": list(distributions.KNOWN)},
     **{name: {"type": "raw"} for name in ("site_confirm_data_loss", DATA_LOSS_VARIABLE)},
     **{f"secrets_{name}": {"type": "raw"} for name in ("backend", "dir", "kv", "vault_password_file")},
@@ -213,10 +214,16 @@ def _networks(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
     return trust_as_template(",".join(parsed)) if isinstance(value, str) else parsed
 
 
+def _offsite(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
+    offsite.validate(_parse_literal(value, dict), key, _is_deferred)
+    return _parse_literal(value, dict)
+
+
 _CONVERTERS: Mapping[str, Callable[[Any, Option, str], Any]] = {
     "bool": _to_boolean,
     "bytes": _to_size,
     "networks": _networks,
+    "offsite": _offsite,
     "lines": lambda value, *_: lines(value),
     "words": lambda value, _, key: words(value, key),
     "int": _number,

@@ -4,8 +4,8 @@
 """Locate the selected lab, and provide the connection variables for its hosts.
 
 A lab's state is the directory `<checkout>/.lab/<name>/`, which the lab tool populates: `lab.json` with the lab's
-name, site, network, packages_proxy and each pool's distribution, the SSH key `id_ed25519`, `known_hosts`,
-`vault-password`, `secrets/`.
+name, site, network, packages_proxy, off-site bucket and each pool's distribution, the SSH key `id_ed25519`,
+`known_hosts`, `vault-password`, `secrets/`.
 """
 
 from __future__ import annotations
@@ -31,11 +31,11 @@ class Lab:
     directory: Path
     state: Mapping[str, Any] = field(default_factory=dict)
 
-    def variables(self) -> dict[str, str]:
+    def variables(self) -> dict[str, Any]:
         """Return the variables of every host of the lab."""
         known_hosts = shlex.quote(str(self.directory / "known_hosts"))
         options = f"-o UserKnownHostsFile={known_hosts} -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes"
-        proxy = self.state.get("packages_proxy")
+        optional = {"lab_packages_proxy": self.state.get("packages_proxy"), "site_offsite": self.state.get("offsite")}
         return {
             "lab_name": self.name,
             "ansible_user": "deploy",
@@ -43,7 +43,7 @@ class Lab:
             "ansible_ssh_extra_args": options,
             "secrets_dir": str(self.directory / "secrets"),
             "secrets_vault_password_file": str(self.directory / "vault-password"),
-        } | ({"lab_packages_proxy": proxy} if proxy else {})
+        } | {name: value for name, value in optional.items() if value}
 
 
 def find(environment: Mapping[str, str]) -> Lab:

@@ -105,6 +105,8 @@ def _facts(status: Entry) -> Iterator[tuple[str, str]]:
     if backed_up := [entry for entry in status["services"] if entry["backed_up"]]:
         partial = any(entry["error"] for entry in status["hosts"])
         yield "Backups", ages("last_backup", "none on the reachable hosts" if partial else "none")
+        if any(entry["last_offsite_backup"] for entry in backed_up):
+            yield "Off-site", ages("last_offsite_backup", "none on the reachable hosts" if partial else "none")
         yield "Restore tests", ages("last_restore_test", "never")
     if expiries := [
         (entry["certificate_expires"], entry["name"]) for entry in status["services"] if entry["certificate_expires"]

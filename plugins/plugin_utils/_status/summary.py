@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from ...module_utils._backup.restic import OFFSITE
 from .._runs import human
 from .._services.catalogue import Service
 
@@ -83,6 +84,20 @@ def _backup(service: str, survey: Survey, now: float, *, complete: bool) -> tupl
     return last, problems
 
 
+def _offsite(service: Service, survey: Survey, now: float) -> tuple[float | None, list[str]]:
+    """Return the time of the newest data in the off-site bucket, and a problem if a continuous archive lags."""
+    backups = [
+        attempt["succeeded"]
+        for result in survey.values()
+        for attempt in result["backups"]
+        if (attempt["service"], attempt["repository"]) == (service.name, OFFSITE) and attempt["succeeded"]
+    ]
+    synced = max((result["offsite_synced"].get(service.name, 0) for result in survey.values()), default=0)
+    lagging = synced and service.backup and now - synced > service.backup.rpo.total_seconds()
+    problems = [f"the off-site archive is {human.duration(now - synced)} behind"] if lagging else []
+    return max(*backups, synced) if backups else None, problems
+
+
 def _time(seconds: float | None) -> str | None:
     return None if seconds is None else human.timestamp(seconds)
 
@@ -99,7 +114,8 @@ def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry
     if len(leaders) > 1 and not any(report["sharded"] for report in reports):
         problems.append(f"several members claim to be the leader: {', '.join(leaders)}")
     last, overdue = _backup(service.name, survey, now, complete=complete and len(reports) == len(members))
-    problems += overdue
+    offsite, lagging = _offsite(service, survey, now)
+    problems += overdue + lagging
     expiries = [(entry["certificates"].get(service.name), host) for host, entry in survey.items()]
     expires, holder = min(((when, host) for when, host in expiries if when is not None), default=(None, ""))
     if expires is not None and expires - now < CERTIFICATE_WARNING:
@@ -116,6 +132,7 @@ def _service(service: Service, survey: Survey, site: Mapping[str, Any]) -> Entry
         "lag_unit": next((report["lag_unit"] for report in reports if report["lag_unit"]), None),
         "backed_up": "backup" in service.operations,
         "last_backup": _time(last),
+        "last_offsite_backup": _time(offsite),
         "last_restore_test": _time(site["restore_tests"].get(service.name)),
         "certificate_expires": _time(expires),
         "problems": problems,

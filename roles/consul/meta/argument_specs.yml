@@ -216,6 +216,10 @@ argument_specs:
     short_description: Back up a Consul cluster now
     description: Takes the variables of the entry point main. Runs the same backup as the hourly timer on the servers.
     options: {}
+  prepare:
+    short_description: Install and configure Consul without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
+    options: {}
   restore:
     short_description: Restore a Consul cluster from a backup
     description: Takes the variables of the entry point main. The servers stay online, and their previous state is saved to

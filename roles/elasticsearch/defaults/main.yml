@@ -65,6 +65,9 @@ elasticsearch_cluster_settings: {}
 # Snapshot repositories by name, with `type` and `settings`. All members must be able to reach them. Backups go to each one that is not `readonly`.
 elasticsearch_repositories: {}
 
+# Whether to also write snapshots to the bucket in site_offsite. Elasticsearch cannot encrypt them. Enabling this triggers a rolling restart.
+elasticsearch_offsite: false
+
 # Snapshot lifecycle management (SLM) policies by name, for snapshots in addition to the scheduled backups.
 elasticsearch_snapshot_lifecycles: {}
 

@@ -82,6 +82,11 @@ argument_specs:
           go to each one that is not `readonly`.
         type: dict
         default: {}
+      elasticsearch_offsite:
+        description: Whether to also write snapshots to the bucket in site_offsite. Elasticsearch cannot encrypt them. Enabling
+          this triggers a rolling restart.
+        type: bool
+        default: false
       elasticsearch_snapshot_lifecycles:
         description: Snapshot lifecycle management (SLM) policies by name, for snapshots in addition to the scheduled backups.
         type: dict
@@ -262,6 +267,10 @@ argument_specs:
     short_description: Take a snapshot of an Elasticsearch cluster now
     description: Takes the variables of the entry point main. Takes a snapshot in each repository, as the hourly timer does,
       and test-restores one index.
+    options: {}
+  prepare:
+    short_description: Install and configure Elasticsearch without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
     options: {}
   restore:
     short_description: Restore Elasticsearch indices from a snapshot

@@ -50,10 +50,27 @@ __elasticsearch_own_files:
   # Takes effect at the next start, and does not justify a restart.
   /etc/systemd/system/elasticsearch.service.d/*: {effect: none}
   /etc/holdfast/elasticsearch/keystore.json:
-    {mode: "0600", content: "{{ elasticsearch_keystore | to_json }}", when: "{{ elasticsearch_keystore | length > 0 }}"}
+    {mode: "0600", content: "{{ __elasticsearch_keystore | to_json }}", when: "{{ __elasticsearch_keystore | length > 0 }}"}
+
+# The off-site bucket, as an S3 client of its own. Objects stay below the 5 GB that a rollback of the bucket can copy.
+__elasticsearch_bucket: "{{ lookup('holdfast.platform.offsite', 'elasticsearch') if elasticsearch_offsite | bool else {} }}"
+__elasticsearch_keystore: >-
+  {{ elasticsearch_keystore | combine(
+     {'s3.client.offsite.access_key': __elasticsearch_bucket.access_key, 's3.client.offsite.secret_key': __elasticsearch_bucket.secret_key}
+     if __elasticsearch_bucket else {}) }}
+__elasticsearch_offsite_settings:
+  s3.client.offsite.endpoint: "{{ __elasticsearch_bucket.endpoint }}"
+  s3.client.offsite.region: "{{ __elasticsearch_bucket.region }}"
+  s3.client.offsite.path_style_access: "{{ __elasticsearch_bucket.addressing == 'path' }}"
+__elasticsearch_offsite_repository:
+  offsite:
+    type: s3
+    settings: {client: offsite, bucket: "{{ __elasticsearch_bucket.bucket }}", base_path: "{{ __elasticsearch_bucket.path[1:] }}", chunk_size: 1gb}
 
 # Writable snapshot repositories, and the shared directories.
-__elasticsearch_repositories: "{{ elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories') }}"
+__elasticsearch_repositories: >-
+  {{ (__elasticsearch_offsite_repository if __elasticsearch_bucket else {})
+  | combine(elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories')) }}
 __elasticsearch_backup_repositories: >-
   {{ __elasticsearch_repositories | dict2items | rejectattr('value.type', 'equalto', 'url')
   | reject('in', __elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
@@ -97,6 +114,7 @@ __elasticsearch_masters: >-
 __elasticsearch_settings: >-
   {{ __elasticsearch_defaults | combine(
     {'path.repo': __elasticsearch_shared} if __elasticsearch_shared else {},
+    __elasticsearch_offsite_settings if __elasticsearch_bucket else {},
     elasticsearch_settings | holdfast.platform.unreserved('elasticsearch_settings', __elasticsearch_reserved), __elasticsearch_reserved) }}
 # Detect a partitioned node within seconds instead of the default 33: first the followers detect the lost master, then the new master detects the old
 # one. A node that loses a master that the others still reach keeps following it.

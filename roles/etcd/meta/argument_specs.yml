@@ -145,6 +145,10 @@ argument_specs:
     short_description: Back up an etcd cluster now
     description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the members.
     options: {}
+  prepare:
+    short_description: Install and configure etcd without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
+    options: {}
   restore:
     short_description: Restore an etcd cluster from a backup
     description: Takes the variables of the main entry point. Restores all members at once, and keeps their previous data.

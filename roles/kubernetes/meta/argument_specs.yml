@@ -231,6 +231,10 @@ argument_specs:
     short_description: Back up a Kubernetes cluster now
     description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the control plane nodes.
     options: {}
+  prepare:
+    short_description: Install and configure the control plane without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
+    options: {}
   restore:
     short_description: Restore a Kubernetes cluster from a backup
     description: Takes the variables of the main entry point. Restores all control plane nodes at once, and keeps their previous data.

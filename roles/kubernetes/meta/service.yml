@@ -42,5 +42,5 @@ types:
   kubernetes_remove_timeout: {type: duration, unit: s}
   kubernetes_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 units: []
-operations: [main, verify, backup, restore, rotate, upgrade, remove, drill]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]
 hosts: {upgrade: "kubernetes:kubernetes_worker", remove: "kubernetes:kubernetes_worker"}

@@ -1,6 +1,6 @@
 ---
 - name: Apply the configuration
-  ansible.builtin.import_tasks: main/files.yml
+  ansible.builtin.import_tasks: prepare.yml
 
 - name: Run the control plane
   module_defaults:

@@ -5,7 +5,7 @@
   when: "'kubernetes/encryption' in __kubernetes_rotating and kubernetes_rotation_phase in ['added', 'switched', 'retired']"
   block:
     - name: Write the encryption keys
-      ansible.builtin.import_tasks: main/files.yml
+      ansible.builtin.import_tasks: prepare.yml
 
     # No API server may encrypt with a key that another cannot decrypt with yet.
     - name: Wait for every API server to load the keys

@@ -149,7 +149,8 @@ postgresql_restore_abandon: false
 
 # Backups
 # -------
-# Backup stores, each of which receives every backup. Defaults to the site's backup stores. An empty list disables backups and WAL archiving.
+# Backup stores, each of which receives every backup. Defaults to the site's backup stores and off-site bucket.
+# An empty list disables backups and WAL archiving.
 postgresql_backup_stores: "{{ lookup('holdfast.platform.backup_repositories', 'postgresql') }}"
 
 # Hours between full backups. WAL is archived continuously in between.

@@ -212,8 +212,8 @@ argument_specs:
         type: bool
         default: false
       postgresql_backup_stores:
-        description: Backup stores, each of which receives every backup. Defaults to the site's backup stores. An empty list
-          disables backups and WAL archiving.
+        description: Backup stores, each of which receives every backup. Defaults to the site's backup stores and off-site
+          bucket. An empty list disables backups and WAL archiving.
         type: list
         elements: dict
       postgresql_backup_every:
@@ -373,6 +373,10 @@ argument_specs:
   verify:
     short_description: Check a PostgreSQL cluster from a client's perspective
     description: Read-only. Uses the variables of the main entry point.
+    options: {}
+  prepare:
+    short_description: Install and configure PostgreSQL without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
     options: {}
   restore:
     short_description: Restore the cluster to the latest state, a point in time, a transaction or a restore point

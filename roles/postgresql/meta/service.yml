@@ -64,5 +64,5 @@ connect:
   users: postgresql_roles
   settings: {databases: postgresql_databases}
   example: [psql, "host={name} port={port} user={user} dbname={databases} sslmode=verify-full sslrootcert={ca}"]
-operations: [main, verify, backup, restore, upgrade, remove, drill, rotate]
+operations: [main, verify, backup, prepare, restore, upgrade, remove, drill, rotate]
 hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are not members

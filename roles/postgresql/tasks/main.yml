@@ -1,12 +1,13 @@
 ---
 - name: Install and configure PostgreSQL
-  ansible.builtin.import_tasks: main/prepare.yml
+  ansible.builtin.import_tasks: prepare.yml
 
 # If no member has data, Patroni bootstraps a new cluster. Prevent that while backups of a previous cluster could still be restored.
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.postgresql_bootstrap_check:
     stanza: "{{ postgresql_cluster_name }}"
     prefix: "{{ postgresql_etcd_prefix }}{{ postgresql_cluster_name }}/"
+    offsite: "{{ __postgresql_repositories | length if __postgresql_offsite else 0 }}"
     confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
     guard: "{{ __postgresql_guard }}"
   when: __postgresql_new and postgresql_backup_stores | length > 0

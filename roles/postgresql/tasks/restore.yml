@@ -2,7 +2,7 @@
 # One member is restored and recovers to the target while the others keep their data. It is then promoted, and the others rejoin as replicas.
 # See docs/decisions/0013-restore.md for the rationale and docs/operations/restore.md for the runbook.
 - name: Install and configure PostgreSQL for the restore
-  ansible.builtin.import_tasks: main/prepare.yml
+  ansible.builtin.import_tasks: prepare.yml
 
 - name: Run or abort the restore
   module_defaults:

@@ -52,7 +52,7 @@
   when: (__postgresql_rotating_internal + __postgresql_rotating_backup) | length > 0 and postgresql_rotation_phase == 'switched'
   block:
     - name: Write the new configuration
-      ansible.builtin.import_tasks: main/prepare.yml
+      ansible.builtin.import_tasks: prepare.yml
 
     - name: Reload the member
       ansible.builtin.import_tasks: main/member.yml

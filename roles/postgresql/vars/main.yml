@@ -16,10 +16,18 @@ __postgresql_data_version: {files: /var/lib/postgresql/*/holdfast/PG_VERSION, ve
 __postgresql_units: >-
   {{ ['patroni.service', 'pgbouncer.service', 'haproxy.service']
   + postgresql_backup_stores | ternary(['holdfast-postgresql-backup.timer'], [])
+  + __postgresql_uploader | ternary([__postgresql_uploader_unit], [])
   + __postgresql_exporters.values() | list }}
 __postgresql_package_units: >-
   {{ dict(__postgresql_packages | product(['patroni.service']))
   | combine({'pgbouncer': 'pgbouncer.service', 'haproxy': 'haproxy.service', 'pgbackrest': 'holdfast-postgresql-backup.timer'}, __postgresql_exporters) }}
+
+# The off-site bucket is the last repository. Beside backup stores, a separate service uploads its WAL, so that PostgreSQL never waits for it.
+__postgresql_sftp_stores: "{{ postgresql_backup_stores | rejectattr('bucket', 'defined') }}"
+__postgresql_offsite: "{{ postgresql_backup_stores | selectattr('bucket', 'defined') }}"
+__postgresql_repositories: "{{ __postgresql_sftp_stores + __postgresql_offsite }}"
+__postgresql_uploader: "{{ __postgresql_offsite | length > 0 and __postgresql_sftp_stores | length > 0 }}"
+__postgresql_uploader_unit: holdfast-postgresql-offsite.service
 
 # The exporters use peer authentication on the socket. Only HAProxy can reach them, and it requires a client certificate from Prometheus.
 __postgresql_exported: "{{ lookup('holdfast.platform.sources', 'postgresql', 'haproxy') | length > 0 }}"
@@ -123,7 +131,8 @@ __postgresql_parameters:
   # pgBackRest requires its name to appear in archive_command.
   archive_mode: "on"
   archive_command: "{{ postgresql_backup_stores | ternary('/usr/local/lib/holdfast/pgbackrest_postgresql.py archive %p', '/bin/true') }}"
-  archive_timeout: 60
+  # With the upload, the off-site RPO stays under a minute.
+  archive_timeout: "{{ 30 if __postgresql_offsite else 60 }}"
   tcp_keepalives_idle: 60
   tcp_keepalives_interval: 10
   tcp_keepalives_count: 6
@@ -200,13 +209,25 @@ __postgresql_accounts: >-
 # Backup files: secrets readable only by postgres, and a separate configuration for each backup store.
 __postgresql_backup_files: >-
   {{ __postgresql_backup_access | combine(__postgresql_backup_schedule,
+     dict(__postgresql_modules | product([{'template': '_module.j2'}])) if __postgresql_offsite else {},
      dict(postgresql_backup_stores | map(attribute='name') | map('regex_replace', '^', '/etc/pgbackrest/stores/') | map('regex_replace', '$', '.conf')
           | product([__postgresql_backup_access['/etc/pgbackrest/pgbackrest.conf']]))) }}
+# The backup script lists the bucket with the collection's own module_utils.
+__postgresql_libdir: /usr/local/lib/holdfast/postgresql
+__postgresql_modules: >-
+  {{ ['_backup/bucket', '_backup/restic', '_cluster/rest', '_cluster/s3', '_host/run', '_postgresql/repo_files']
+  | map('regex_replace', '^', __postgresql_libdir ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
+  | map('regex_replace', '$', '.py') }}
 __postgresql_backup_access:
   /etc/pgbackrest/id_ed25519: &backup_file {owner: postgres, group: postgres, mode: "0600", when: "{{ postgresql_backup_stores | length > 0 }}"}
   /etc/pgbackrest/known_hosts: *backup_file
   /etc/pgbackrest/pgbackrest.conf: {<<: *backup_file, template: _pgbackrest.conf.j2}
+  /etc/pgbackrest/offsite-ca.crt: {owner: postgres, group: postgres, when: "{{ __postgresql_offsite | selectattr('ca') | length > 0 }}"}
 __postgresql_backup_schedule:
+  /etc/pgbackrest/archive.conf: {owner: postgres, group: postgres, mode: "0600", template: _pgbackrest.conf.j2, when: "{{ __postgresql_uploader }}"}
+  /etc/systemd/system/holdfast-postgresql-offsite.service: &uploader
+    {unit: "{{ __postgresql_uploader_unit }}", effect: restart, when: "{{ __postgresql_uploader }}"}
+  /usr/local/lib/holdfast/pgbackrest_offsite.py: *uploader
   /etc/holdfast/postgresql/backup.json: {owner: postgres, group: postgres, mode: "0644", when: "{{ postgresql_backup_stores | length > 0 }}"}
   /etc/systemd/system/holdfast-postgresql-backup@.service: &backup_unit
     {owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart, when: "{{ postgresql_backup_stores | length > 0 }}"}

@@ -83,6 +83,18 @@ groups:
           summary: "No host reports backup metrics for {{ $labels.service }} anymore"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#backupmetricsmissing
 
+      # The first line is for scheduled backups, the second for continuous archives. Both outlast their metric by a day.
+      - alert: OffsiteBackupTooOld
+        expr: >-
+          time() - max by (service) (last_over_time(holdfast_backup_last_success_timestamp_seconds{repository="offsite"}[1d]))
+          > 2 * max by (service) (last_over_time(holdfast_backup_interval_seconds{repository="offsite"}[1d]))
+          or time() - max by (service) (last_over_time(holdfast_offsite_synced_timestamp_seconds[1d])) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest off-site backup of {{ $labels.service }} is {{ $value | humanizeDuration }} old"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#offsitebackuptooold
+
       - alert: RuleEvaluationFailing
         expr: sum by (host, zone, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
         for: 5m

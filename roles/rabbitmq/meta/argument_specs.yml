@@ -196,6 +196,10 @@ argument_specs:
     description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the members. Messages
       are not backed up.
     options: {}
+  prepare:
+    short_description: Install and configure RabbitMQ without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
+    options: {}
   restore:
     short_description: Restore the definitions of a RabbitMQ cluster
     description: Takes the variables of the main entry point. Restores to running members or to empty hosts.

@@ -214,6 +214,10 @@ argument_specs:
     description: Takes the variables of the main entry point. Takes the same backup as the hourly timer on the members. A Redis
       Cluster backup includes all slots.
     options: {}
+  prepare:
+    short_description: Install and configure Redis without starting it
+    description: Takes the variables of the main entry point. Afterwards, empty hosts can be restored.
+    options: {}
   restore:
     short_description: Restore a Redis cluster from a backup
     description: Takes the variables of the main entry point. Restores all members at once, and keeps their previous data.

@@ -36,7 +36,7 @@ TARGETS = {
     for target in line.split()
 }
 NEED_A_VARIABLE = set(
-    "connect drill reboot remove restart restore secrets-import secrets-move switchover upgrade".split()
+    "backup-rollback connect drill reboot remove restart restore secrets-import secrets-move switchover upgrade".split()
 )
 #: Commands of `holdfast` that run no playbook.
 NO_PLAYBOOK = {"completion", "init", "lab", "schema", "validate"}
@@ -74,9 +74,10 @@ def unknown(command: str) -> list[str]:
     """Return the tags and variables of an ansible-playbook call that neither its playbook nor the roles define."""
     playbook, options, variables = parsed(command)
     text = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8")
-    text += "".join(
-        plays.text(operation, catalogue.load()) for operation in re.findall(r"platform\.plays', '(\w+)'", text)
-    )
+    parts = re.findall(r"import_playbook: (parts/preflight\.yml)", text)
+    text += "".join((ROOT / "playbooks" / part).read_text(encoding="utf-8") for part in parts)
+    operations = set(re.findall(r"platform\.plays', '(\w+)'", text)) - {"restore_site"}
+    text += "".join(plays.text(operation, catalogue.load()) for operation in operations)
     tags = {tag for found in re.findall(r"tags: \[(.+)\]", text) for tag in found.split(", ")}
     requested = options[options.index("--tags") + 1].split(",") if "--tags" in options else []
     text += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "roles").glob("*/defaults/main.yml"))

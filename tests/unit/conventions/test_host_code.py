@@ -79,6 +79,7 @@ def test_standalone_scripts_import_only_the_standard_library() -> None:
     ("role", "variables", "scripts"),
     [
         ("logs", {}, ["_logs/keeping"]),
+        ("postgresql", {}, ["_postgresql/repo_files"]),
         ("elasticsearch", {"__elasticsearch_backups": False}, ["_elasticsearch/keystore"]),
         ("elasticsearch", {"__elasticsearch_backups": True}, ["_elasticsearch/keystore", "_elasticsearch/snapshots"]),
     ],
@@ -94,4 +95,8 @@ def test_role_installs_exactly_the_files_that_its_scripts_import(
 
 
 def test_every_role_that_installs_a_set_of_files_is_checked() -> None:
-    assert {path.parts[-3] for path in (ROOT / "roles").glob("*/templates/_module.j2")} == {"elasticsearch", "logs"}
+    assert {path.parts[-3] for path in (ROOT / "roles").glob("*/templates/_module.j2")} == {
+        "elasticsearch",
+        "logs",
+        "postgresql",
+    }

@@ -373,3 +373,22 @@ def test_store_with_backups_of_another_cluster_is_detected(
 def test_backups_are_filtered_by_system_identifier(script: ModuleType) -> None:
     stored = {"db": [OLD, OURS], "backup": [{"database": {"id": 1}}, {"database": {"id": 2}}], "archive": []}
     assert script.filter_by_cluster(stored, "88") == {"backup": [{"database": {"id": 2}}], "archive": []}
+
+
+def test_archiver_never_pushes_to_the_bucket_beside_stores(script, monkeypatch, settings) -> None:
+    stores = Stores(script, "b", "offsite")
+    monkeypatch.setattr(script, "pgbackrest", stores)
+    settings |= {"stores": ["a", "b", "offsite"], "uploader": True}
+    queue_wal_files(settings, 4)
+    assert script.archive(settings, "pg_wal/000000010000000000000001") == 0
+    assert (stores.calls, list(script.read("missed.json"))) == (["all", "a", "b"], ["b"])
+
+
+@pytest.mark.parametrize(("files", "calls", "missed"), [(7, ["all"], []), (8, [], ["offsite"])])
+def test_slow_bucket_without_stores_cannot_fill_the_disk(script, monkeypatch, settings, *, files, calls, missed):
+    stores = Stores(script)
+    monkeypatch.setattr(script, "pgbackrest", stores)
+    queue_wal_files(settings, files)
+    assert script.archive(settings | {"stores": ["offsite"]}, "pg_wal/000000010000000000000001") == 0
+    assert (stores.calls, list(script.read("missed.json"))) == (calls, missed)
+    assert script.skipped_stores(script.read("missed.json"), NOW.timestamp()) == set()

@@ -3,4 +3,5 @@
 - name: Roll back the unfinished restore
   holdfast.platform.postgresql_restore:
     step: abandon
+    inspections: "{{ ansible_play_hosts | map('extract', hostvars, '__postgresql_restore_look') | map(attribute='look') }}"
   throttle: 1

@@ -52,7 +52,7 @@
 
         # Patroni's validation needs the binaries, which check mode does not install.
         - name: Validate the configuration of the target version
-          ansible.builtin.import_tasks: main/prepare.yml
+          ansible.builtin.import_tasks: prepare.yml
           check_mode: true
           vars: {__postgresql_validating: true}
           when: not ansible_check_mode

@@ -41,7 +41,7 @@
 
 # Also on a resumed run, so that a corrected inventory can repair a member that does not start.
 - name: Configure the target version
-  ansible.builtin.import_tasks: main/prepare.yml
+  ansible.builtin.import_tasks: prepare.yml
   when: "'join' in __postgresql_plan.steps"
 
 - name: Start the leader

@@ -197,3 +197,26 @@ def test_bootstrap_check_reports_backups_of_a_previous_cluster(
     losses = rules.abandoned_clusters(info)
     assert [loss.name for loss in losses] == names
     assert message in "".join(loss.what for loss in losses) if message else not losses
+
+
+def test_new_empty_stores_do_not_excuse_an_unreadable_bucket() -> None:
+    repositories = [{"key": 1, "status": {"code": 1}}, {"key": 2, "status": {"code": 99, "message": "403 Forbidden"}}]
+    assert rules.abandoned_clusters([{"repo": repositories}]) == []
+    (loss,) = rules.abandoned_clusters([{"repo": repositories}], offsite=2)
+    assert (loss.name, "403 Forbidden" in loss.what) == ("postgresql/offsite", True)
+
+
+@pytest.mark.parametrize(
+    ("upload", "problem"),
+    [
+        ({"lag": 20, "gap": ""}, ""),
+        ({"lag": 400, "gap": ""}, "is 400 s behind"),
+        ({"lag": None, "gap": ""}, "not being uploaded"),
+        ({"lag": 20, "gap": "000000010000000000000007"}, "missing WAL segment 000000010000000000000007"),
+    ],
+)
+def test_offsite_wal_must_be_complete_and_recent(upload, problem) -> None:
+    store = {"backups": [{"type": "full", "timestamp": {"stop": 900}}], **upload}
+    report = {"now": 1000, "stores": {"offsite": store}, "missed": {}, "waiting_seconds": 0}
+    problems = rules.find_problems(rules.Policy(21600, 300), report)
+    assert [problem in one for one in problems] == [True] * bool(problem)

@@ -126,3 +126,11 @@ def test_operation_record_round_trips_and_invalid_record_is_rejected(tmp_path: P
 def test_member_status_survives_a_json_round_trip() -> None:
     status = replace(member_status("a1"), operation=in_progress())
     assert rules.load_member_state(json.loads(json.dumps(asdict(status)))) == status
+
+
+@pytest.mark.parametrize(
+    ("other", "keep", "expected"), [("cluster", False, True), ("none", True, True), ("none", False, False)]
+)
+def test_rollback_on_empty_hosts_starts_no_empty_cluster(other, keep, expected) -> None:
+    restored = rules.MemberState("b1", "cluster", operation=rules.Operation("b1", choice.Target(), BACKUP, keep))
+    assert rules.had_data([member_status("a1", other), restored]) is expected

@@ -184,3 +184,17 @@ def test_verify_leaves_out_what_would_wait(lost, skipped):
         "nginx": ["w"],
     }
     assert summary.unverifiable([SERVICES[name] for name in placed], placed, lost) == skipped
+
+
+@pytest.mark.parametrize(
+    ("synced", "line", "problems"),
+    [(20, "postgresql 20s ago", []), (900, "postgresql 15m ago", ["the off-site archive is 15m behind"])],
+)
+def test_offsite_age_includes_the_wal(synced, line, problems) -> None:
+    survey = cluster("postgresql", LEADER, FOLLOWER, FOLLOWER)
+    backup = {"service": "postgresql", "repository": "offsite", "ok": True, "interval": 21600, "recorded": NOW}
+    survey["db2"]["backups"] = [{**backup, "succeeded": NOW - 3600}]
+    survey["db1"]["offsite_synced"] = {"postgresql": NOW - synced}
+    status = summarize(survey)
+    assert status["services"][0]["problems"] == problems
+    assert f"Off-site {line}" in [" ".join(text.split()) for text in screen.lines(status, 120)]

@@ -9,7 +9,7 @@ backup to every store, and `due` only to stores whose latest backup is too old. 
 JSON. `give-up SYSTEM` lets stores that hold backups of that other cluster accept this cluster's backups alongside them.
 
 In addition to the configuration that lists all stores, each store has its own, so that a failure of one store never
-affects another.
+affects another. The off-site bucket counts as a store, but pgbackrest_offsite.py uploads its WAL if there are others.
 """
 
 from __future__ import annotations
@@ -31,6 +31,14 @@ CONFIG = Path("/etc/holdfast/postgresql/backup.json")
 STATE = Path("/var/lib/holdfast/postgresql-backup")
 ALL_STORES_CONFIG = "/etc/pgbackrest/pgbackrest.conf"
 STORE_CONFIG = "/etc/pgbackrest/stores/{}.conf"
+# All stores except the off-site bucket.
+ARCHIVE_CONFIG = "/etc/pgbackrest/archive.conf"
+OFFSITE = "offsite"
+LIST_BUCKET = (
+    "env", "PYTHONPATH=/usr/local/lib/holdfast/postgresql", "python3", "-B", "-m",
+    "ansible_collections.holdfast.platform.plugins.module_utils._postgresql.repo_files",
+)  # fmt: skip
+SYNCED_FILE = "metrics/offsite.prom"
 DAY = 86400
 SEGMENT = re.compile(r"[0-9A-F]{24}")
 # Seconds before a skipped store is retried.
@@ -147,6 +155,11 @@ def due(backups: Sequence[Mapping[str, Any]], now: float, every: int, *, missed:
     return missed or not fulls or is_old(max(fulls), now, every)
 
 
+def archive_stores(settings: Mapping[str, Any]) -> list[str]:
+    """Return the stores that PostgreSQL's archiver pushes to and waits for."""
+    return [store for store in settings["stores"] if store != OFFSITE or not settings.get("uploader")]
+
+
 def skipped_stores(missed: Mapping[str, Mapping[str, Any]], now: float) -> set[str]:
     """Return the stores to skip for now: they failed recently, and archiving continued without them."""
     return {store for store, entry in missed.items() if now - entry["tried"] < RETRY_INTERVAL}
@@ -181,7 +194,11 @@ def unarchived(names: Sequence[str], timeline: int, end: int) -> list[str]:
 
 def pgbackrest(config: str, stanza: str, *arguments: str, timeout: float | None = None) -> str:
     """Run pgBackRest with a configuration file. Raises Failed with the end of its output."""
-    argv = ["pgbackrest", f"--config={config}", f"--stanza={stanza}", *arguments]
+    return command(["pgbackrest", f"--config={config}", f"--stanza={stanza}", *arguments], timeout)
+
+
+def command(argv: Sequence[str], timeout: float | None) -> str:
+    """Run a command and return its output. Raises Failed with the end of its output."""
     try:
         result = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=timeout)
     except subprocess.TimeoutExpired as error:
@@ -270,11 +287,15 @@ def archive(settings: Mapping[str, Any], path: str) -> int:
     if file.suffix == ".history":
         backfill_wal(settings, file)
     skipped = skipped_stores(read("missed.json"), now)
+    # A bucket that is the only store may be too slow without ever failing.
+    if archive_stores(settings) == [OFFSITE] and len(queued_wal(file.parent)) << 24 >= settings["limit"]:
+        skipped = {OFFSITE}
     reason = "left out"
     if not skipped:
         try:
             with push_lock():
-                pgbackrest(ALL_STORES_CONFIG, stanza, "archive-push", str(file))
+                config = ARCHIVE_CONFIG if settings.get("uploader") else ALL_STORES_CONFIG
+                pgbackrest(config, stanza, "archive-push", str(file))
         except Failed as error:
             reason = str(error)
         else:
@@ -291,7 +312,7 @@ def archive(settings: Mapping[str, Any], path: str) -> int:
 def archive_per_store(settings: Mapping[str, Any], file: Path, skipped: set[str], now: float) -> int:
     """Push a WAL file to each store separately, except the skipped ones."""
     failed = dict.fromkeys(skipped, "left out")
-    for store in settings["stores"]:
+    for store in archive_stores(settings):
         if store not in skipped:
             try:
                 pgbackrest(
@@ -300,14 +321,14 @@ def archive_per_store(settings: Mapping[str, Any], file: Path, skipped: set[str]
             except Failed as error:
                 failed[store] = str(error)
                 print(f"{file.name}: {store}: {error}", file=sys.stderr)
-    if len(failed) == len(settings["stores"]) and len(queued_wal(file.parent)) << 24 < settings["limit"]:
+    if len(failed) == len(archive_stores(settings)) and len(queued_wal(file.parent)) << 24 < settings["limit"]:
         with missed_wal() as missed:
             for entry in missed.values():
                 entry["tried"] = 0
         return 1
     with missed_wal() as missed:
         for store, reason in failed.items():
-            entry = missed.setdefault(store, {"since": now, "file": file.name})
+            entry = missed.setdefault(store, {"since": now, "file": file.name, "tried": 0})
             entry.pop("until", None)
             if store not in skipped:
                 entry.update(tried=now, error=reason)
@@ -327,7 +348,7 @@ def backfill_wal(settings: Mapping[str, Any], history: Path) -> None:
         print(f"{history.name}: {error}", file=sys.stderr)
         return
     for name in unarchived([file.name for file in history.parent.iterdir()], timeline, end):
-        for store in settings["stores"]:
+        for store in archive_stores(settings):
             try:
                 push = ("--no-archive-async", "archive-push", str(history.parent / name))
                 pgbackrest(STORE_CONFIG.format(store), settings["stanza"], *push)
@@ -407,7 +428,7 @@ def ensure_stanza(settings: Mapping[str, Any], store: str) -> None:
             return
         reject_foreign_cluster(settings, contents)
         try:
-            with push_lock():
+            with push_lock() if store in archive_stores(settings) else contextlib.nullcontext():
                 pgbackrest(
                     STORE_CONFIG.format(store),
                     settings["stanza"],
@@ -466,7 +487,7 @@ def run(given: Mapping[str, Any], *, only_due: bool) -> int:
             write("run.json", json.dumps({"leader": False, "finished": time.time()}) + "\n")
             return 0
         # A store without a stanza blocks archiving to all stores, and a backup waits for its WAL: create stanzas first.
-        for store in given["stores"]:
+        for store in archive_stores(given):
             with contextlib.suppress(Failed, subprocess.TimeoutExpired):  # the backup to this store reports the error
                 ensure_stanza(given, store)
         latest = {store: entry for store, entry in read("latest.json").items() if store in given["stores"]}
@@ -525,17 +546,30 @@ def metrics(stanza: str, stores: Mapping[str, Mapping[str, Any]], every: float) 
 def segments(settings: Mapping[str, Any], store: str, held: Mapping[str, Any]) -> set[str]:
     """Return the names of all of this cluster's WAL segments in a store."""
     names: set[str] = set()
+    config = STORE_CONFIG.format(store)
     for entry in held["archive"]:
         path = f"archive/{settings['stanza']}/{entry['id']}"
-        listed = pgbackrest(STORE_CONFIG.format(store), settings["stanza"], "repo-ls", "--recurse", path, timeout=120)
+        if store == OFFSITE:
+            listed = command([*LIST_BUCKET, config, path], timeout=300)
+        else:
+            listed = pgbackrest(config, settings["stanza"], "repo-ls", "--recurse", path, timeout=120)
         names |= {line.rpartition("/")[2][:24] for line in listed.splitlines() if "/" in line}
     return {name for name in names if SEGMENT.fullmatch(name)}
+
+
+def upload_lag() -> float | None:
+    """Return the seconds since the bucket last had all complete WAL, or None if the uploader has not reported."""
+    try:
+        return time.time() - float((STATE / SYNCED_FILE).read_text(encoding="utf-8").split()[-1])
+    except OSError:
+        return None
 
 
 def report(settings: Mapping[str, Any]) -> dict[str, Any]:
     """Collect the input for the health check: whether this member is the leader and, if so, backup and archiver status.
 
-    gap: the first segment that is needed for the point-in-time recovery window and is missing from all stores.
+    gap: the first segment that is needed for the point-in-time recovery window and is missing from all stores. The
+    off-site bucket must suffice alone, so it has its own `gap`, since its latest backup, and its `lag`.
     """
     if not is_leader(settings):
         return {"leader": False}
@@ -551,8 +585,11 @@ def report(settings: Mapping[str, Any]) -> dict[str, Any]:
             starts += [item["archive"]["start"] for item in contents["backup"] if item["type"] == "full"][
                 -wal_retention:
             ][:1]
-            wal |= segments(settings, store, contents)
+            names = segments(settings, store, contents)
+            wal |= names
             stores[store] = {"backups": contents["backup"], "archive": contents["archive"]}
+            if store not in archive_stores(settings) and contents["backup"]:
+                stores[store].update(gap=gap(names, contents["backup"][-1]["archive"]["start"]), lag=upload_lag())
         except (Failed, subprocess.TimeoutExpired) as error:
             stores[store] = {"error": str(error)}
     ready_files = queued_wal(Path(settings["data"], "pg_wal"))
