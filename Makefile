@@ -49,13 +49,19 @@ help: ## list the targets
 
 ## A site on this machine (SITE=lab selects the inventory, LAB=holdfast names the lab)
 
-.PHONY: site lab lab-status ssh lab-down
+.PHONY: site lab lab-bucket lab-wipe lab-status ssh lab-down
 site: lab ## start the lab and deploy its site; DISTRO=debian-testing or DISTRO=app=debian-12 selects the distribution
 	@$(holdfast) deploy -- $(ARGS)
 	@$(lab) tour
 
 lab: venv ## start the lab's hosts only; LIVED=1 adds existing software, such as unmanaged servers
 	@$(lab) up --site $(SITE) $(if $(LIVED),--lived)
+
+lab-bucket: lab ## give the lab an off-site S3 bucket; the next `make site` backs up to it
+	@$(lab) bucket
+
+lab-wipe: venv ## destroy all hosts and create empty ones at other addresses; `make restore ALL=1` rebuilds the site
+	@$(lab) wipe
 
 lab-status: venv ## show the lab's hosts, zones and network partitions
 	@$(lab) status
@@ -172,8 +178,12 @@ rotate-abort: venv ## roll back the rotation of SECRET=postgresql/app_rw
 ## Recovery
 
 .PHONY: restore
-restore: venv ## restore SERVICE=postgresql TO='2026-11-21 14:03:00+00:00', or to the latest state
-	@$(holdfast) restore $(service) $(call option,to,$(TO)) -- $(ARGS)
+restore: venv ## restore SERVICE=postgresql TO='2026-11-21 14:03:00+00:00', or to the latest state; ALL=1 rebuilds the site on empty hosts
+	@$(holdfast) restore $(service) $(if $(ALL),--all) $(call option,to,$(TO)) -- $(ARGS)
+
+.PHONY: backup-rollback
+backup-rollback: venv ## return the off-site bucket to its state at TO='2026-11-21 14:00:00+00:00', after backups were deleted
+	@$(holdfast) backup rollback $(call option,to,$(TO)) -- $(ARGS)
 
 # In a lab, the spare host is recreated first. Elsewhere, the hosts of the pool `spare` are used as they are.
 .PHONY: drill

@@ -2,6 +2,7 @@
 # minutes: typical duration of `make test SCENARIO=name` on two idle cores, excluding builds; omitted if not measured.
 # mirror:  artifacts to build first if they are missing from this machine's mirror.
 # vendor:  a package that only its vendor publishes. The scenario is skipped unless it is in the mirror.
+# command: a program that this machine must have. The scenario is skipped without it.
 scenarios:
   alerts: {minutes: 13}
   base: {minutes: 7}
@@ -40,6 +41,7 @@ scenarios:
   smoke: {minutes: 12}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
+  total_loss: {command: micromamba}
 
 # Aliases accepted by SCENARIO=.
 aliases:

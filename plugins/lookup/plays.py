@@ -16,7 +16,7 @@ description:
   - If the extra variable C(site_service) or C(--tags) selects services, only their plays are included.
 options:
   _terms:
-    description: An operation, such as V(main) or V(backup).
+    description: An operation, such as V(main) or V(backup), or V(restore_site).
     type: str
     required: true
 extends_documentation_fragment:
@@ -45,6 +45,7 @@ from ansible.utils.display import Display
 
 from ..plugin_utils._runs import ansible_internals, change_watcher, warm
 from ..plugin_utils._services import catalogue, plays
+from ..plugin_utils._site.inputs import to_bool
 from ..plugin_utils._site.inventory import PLAN
 from ..plugin_utils._site.problems import InvalidError
 
@@ -67,7 +68,11 @@ class LookupModule(LookupBase):
             selected = plays.selected(
                 self._templar.template((variables or {}).get("site_service")), services, operation
             )
-            text = plays.text(operation, services, tags, groups, selected)
+            if operation == "restore_site":
+                plan_only = to_bool(self._templar.template((variables or {}).get("site_plan_only", False)))
+                text = plays.restore_site_text(services, groups, plan_only=plan_only or context.CLIARGS.get("check"))
+            else:
+                text = plays.text(operation, services, tags, groups, selected)
         except InvalidError as error:
             raise AnsibleError(str(error)) from error
         if (
@@ -77,7 +82,7 @@ class LookupModule(LookupBase):
             and not context.CLIARGS.get("syntax")
         ):
             Display().warning(f"no service is selected, so {operation} does nothing; add -e site_service=NAME")
-        if operation == "main":
+        if operation in ("main", "restore_site"):
             plays.DEPLOYED.update(selected or services.services)
         path = Path(constants.DEFAULT_LOCAL_TMP, f"{operation}.yml")
         path.write_text(text, encoding="utf-8")

@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import shlex
 import sys
+import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NoReturn
@@ -26,14 +27,15 @@ class Operation:
     """What a command wants done.
 
     effects: what a destructive operation will do; the user has to confirm it. planned: the playbook describes that
-    itself. read_only: stdout is kept for the answer. progress: show a line per service. result: the playbook writes
-    a result file, printed in this format.
+    itself. prepares: it deploys to the hosts before it can plan. read_only: stdout is kept for the answer. progress:
+    show a line per service. result: the playbook writes a result file, printed in this format.
     """
 
     playbook: str
     variables: Mapping[str, Value] = field(default_factory=dict)
     effects: Sequence[str] = ()
     planned: bool = False
+    prepares: bool = False
     read_only: bool = False
     progress: bool = True
     result: results.Format | None = None
@@ -68,10 +70,13 @@ def execute(options: Options, operation: Operation) -> Outcome:
     if planning:
         prompts.require_terminal()
     passwords = prompts.passwords(call.options, call.site.config) if planning or not options.raw else {}
-    effects = [*(_plan(call, options, passwords) if planning else ()), *operation.effects, *_overrides(options)]
+    if planning and operation.prepares:
+        call = call.with_variables(site_plan_started=int(time.time()))
+    plan = _plan(call, options, passwords, progress=operation.prepares) if planning else []
+    effects = [*plan, *operation.effects, *_overrides(options)]
     if ask and effects:
         passed = [f"Ansible options: {shlex.join(options.ansible)}"] if options.ansible else []
-        prompts.confirm(call.site.label(), [*effects, *passed])
+        prompts.confirm(call.site.label(), [*effects, *passed], prepared=operation.prepares)
     if options.raw:
         replace_process(call.argv(), call.site.environment())
     outcome = _run(call, options, operation, passwords)
@@ -114,9 +119,9 @@ def _overrides(options: Options) -> list[str]:
     return lines
 
 
-def _plan(call: Call, options: Options, passwords: Mapping[str, str]) -> list[str]:
+def _plan(call: Call, options: Options, passwords: Mapping[str, str], *, progress: bool) -> list[str]:
     """Get the playbook's plan. Exits if the playbook refuses or has nothing to do."""
-    planning = Operation(call.playbook, read_only=True, progress=False, result=results.Format())
+    planning = Operation(call.playbook, read_only=True, progress=progress, result=results.Format())
     outcome = _run(call.with_variables(site_plan_only=True), options, planning, passwords)
     if outcome.code:
         sys.exit(outcome.code)

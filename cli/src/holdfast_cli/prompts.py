@@ -34,12 +34,12 @@ def require_terminal() -> None:
         raise CommandError(message, NOT_CONFIRMED)
 
 
-def confirm(site: str, plan: Sequence[str]) -> None:
-    """Show what will happen, and return only if the user agrees."""
+def confirm(site: str, plan: Sequence[str], *, prepared: bool = False) -> None:
+    """Show what will happen, and return only if the user agrees. prepared: planning has changed the hosts."""
     click.echo("\n".join([f"Site: {site}", *plan]), err=True)
     require_terminal()
     if not click.confirm("Continue?", default=False, err=True):
-        raise CommandError("cancelled. Nothing was changed", NOT_CONFIRMED)
+        raise CommandError(f"cancelled. {'No data' if prepared else 'Nothing'} was changed", NOT_CONFIRMED)
 
 
 def password_prompts(options: Sequence[str], config: Config) -> dict[str, str]:

@@ -54,6 +54,43 @@ def selected_by_tags(catalogue: Catalogue, tags: Collection[str]) -> Set[str]:
     return set(tags) if tags and known >= set(tags) else known
 
 
+def _templates() -> Environment:
+    loader = FileSystemLoader(PARTS)
+    jinja = Environment(loader=loader, undefined=StrictUndefined, trim_blocks=True)  # noqa: S701 - YAML, no HTML
+    jinja.globals["is_optional"] = lambda service: role_variables.defines(service, "unneeded")
+    return jinja
+
+
+def restore_site_text(catalogue: Catalogue, groups: Collection[str], *, plan_only: bool) -> str:
+    """Return the plays that rebuild a site.
+
+    The plan needs the hosts to read the backups. Whatever that takes is deployed first: the backup stores, and the
+    dependencies of restorable services that need no restored data themselves.
+    """
+    services = [one for one in catalogue.plays("main") if one.is_in_inventory(groups or catalogue.services)]
+    restorable = [one for one in services if "restore" in one.operations]
+    late = {one.name for one in restorable}
+    for one in services:
+        if late.intersection(one.after):
+            late.add(one.name)
+    needed = {"base", "backup_store"}
+    for one in reversed(services):
+        if one.name in needed or one in restorable:
+            needed.update(one.after)
+    early = [one for one in services if one.name in needed - late]
+    return (
+        _templates()
+        .get_template("restore_site.yml.j2")
+        .render(
+            early=early,
+            restorable=restorable,
+            late=[one for one in services if one not in early],
+            plan_only=plan_only,
+            playbooks=PARTS.parent,
+        )
+    )
+
+
 def text(
     operation: str,
     catalogue: Catalogue,
@@ -85,9 +122,7 @@ def text(
             reason, fix = "would restore every service", f"specify the service: {', '.join(sorted(supported))}"
             raise CatalogueError([Problem("the command line", "--tags", "never", reason, fix)])
         tags = named
-    loader = FileSystemLoader(PARTS)
-    jinja = Environment(loader=loader, undefined=StrictUndefined, trim_blocks=True)  # noqa: S701 - YAML, no HTML
-    play = jinja.select_template([f"{operation}.yml.j2", "recorded.yml.j2"])
+    play = _templates().select_template([f"{operation}.yml.j2", "recorded.yml.j2"])
     known = catalogue.services.keys()
     included = known if operation == "rotate" else set(chosen) or selected_by_tags(catalogue, tags)
     services = [service for service in services if service.name in included]
@@ -97,6 +132,5 @@ def text(
         operation=operation,
         services=services,
         following=following,
-        is_optional=lambda service: role_variables.defines(service, "unneeded"),
         on_request=operation in EXPLICIT_OPERATIONS and not chosen,
     )

@@ -19,7 +19,7 @@ backup = Group(
     "backup",
     default="create",
     help="Make a backup now, or list backups.",
-    subcommand_metavar="[SERVICE] | list [SERVICE]",
+    subcommand_metavar="[SERVICE] | list [SERVICE] | rollback",
     epilog="holdfast backup\nholdfast backup postgresql\nholdfast backup list",
 )
 
@@ -40,15 +40,34 @@ def list_backups(options: Options, service: str | None, as_json: bool, query: st
     perform(options, report("backup_list", {"site_service": service}, Format(as_json, query)))
 
 
+@backup.command(epilog="holdfast backup rollback --to '2026-11-21 14:00:00+00:00'")
+@click.option("--to", metavar="TIME", required=True, callback=parsing.not_empty, help="A time before the damage.")
+def rollback(options: Options, to: str) -> None:
+    """Recover deleted or overwritten off-site backups."""
+    effects = [
+        f"Return the site's objects in the off-site bucket to their state at {to}.",
+        "Newer backups are hidden, not removed: a rollback to a later time shows them again.",
+    ]
+    perform(options, Operation("backup_rollback", {"backup_rollback_time": to}, effects))
+
+
 @click.command(
     cls=SiteCommand,
     epilog="""holdfast restore redis
+    holdfast restore --all
     holdfast restore postgresql --to '2026-11-21 14:03:00+00:00'""",
 )
-@parsing.service
+@parsing.optional_service
+@click.option("--all", "everything", is_flag=True, help="Rebuild the whole site on empty hosts.")
 @click.option("--to", metavar="TIME", callback=parsing.not_empty, help="The point in time. Default: the latest.")
-def restore(options: Options, service: str, to: str | None) -> None:
-    """Restore a service from its backups."""
+@click.option("--failed-at", metavar="TIME", help="With --all: when the site was lost. RTO and RPO count from then.")
+def restore(options: Options, *, service: str | None, everything: bool, to: str | None, failed_at: str | None) -> None:
+    """Restore a service, or the whole site, from backups."""
+    if everything and service is None:
+        times: dict[str, Value] = {"site_restore_time": to, "site_restore_failed_at": failed_at}
+        perform(options, Operation("restore_site", times, planned=True, prepares=True, result=Format()))
+    if everything or failed_at or not service:
+        raise click.UsageError("Name a SERVICE, or use --all. --failed-at needs --all.")
     variables: dict[str, Value] = {"site_service": service}
     variables |= {f"{name.strip()}_restore_time": to for name in service.split(",")}
     target = f"its state at {to}" if to else "its latest backup, or the target that its restore variables set"
