@@ -261,6 +261,7 @@ def test_restore_recovers_every_key_on_wiped_members(shards: Shards) -> None:
     manifest = json.loads(shards.lab.run(first, "cat /var/lib/holdfast/backup/redis/last.json"))["manifest"]
     slot_ranges = [pair for shard in manifest["figures"]["shards"] for pair in shard["slots"]]
     assert sum(last - begin + 1 for begin, last in slot_ranges) == 16384
+    assert f"keys: {manifest['figures']['keys']}, shards: 3" in " ".join(assert_succeeded(shards.play("drill")).split())
     run_commands(shards.lab, ["set restored:1 other", "set restored:later other"])
     refused = shards.play("restore", "-e", json.dumps({"redis_cluster_replicas": 2}))
     assert refused.returncode == 2

@@ -12,7 +12,7 @@ from __future__ import annotations
 import math
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
@@ -61,17 +61,22 @@ def shortages(
     ]
 
 
-def warnings(client: Client, member: str) -> list[str]:
-    """Query one member and return the disk space warnings. Raises Failed."""
-    get = partial(client.request_member, member, seconds=CLUSTER_TIMEOUT)
+def node_headroom(get: Callable[[str], Any]) -> dict[str, float]:
+    """Return each data node's free bytes below the low disk watermark. get: decodes an API path."""
     levels = get("/_cluster/settings?flat_settings=true&include_defaults=true")
     settings = {**levels["defaults"], **levels["persistent"], **levels["transient"]}
     disks = get("/_cat/allocation?format=json&bytes=b&h=node,disk.avail,disk.total")
-    headroom = {
+    return {
         disk["node"]: int(disk["disk.avail"]) - reserved_bytes(settings, int(disk["disk.total"]))
         for disk in disks
         if disk["disk.total"]
     }
+
+
+def warnings(client: Client, member: str) -> list[str]:
+    """Query one member and return the disk space warnings. Raises Failed."""
+    get = partial(client.request_member, member, seconds=CLUSTER_TIMEOUT)
+    headroom = node_headroom(get)
     attributes = get("/_cat/nodeattrs?format=json&h=node,attr,value")
     zones = {row["node"]: row["value"] for row in attributes if row["attr"] == "zone" and row["node"] in headroom}
     shards = get("/_cat/shards?format=json&bytes=b&h=index,shard,node,store")

@@ -19,10 +19,13 @@ from .health import INDEX
 
 #: Prefix for the health check index when it is test-restored from a snapshot.
 TEST_RESTORE_PREFIX = "copy-of-"
+#: The index that a drill restores to.
+DRILL_INDEX = "holdfast-drill"
 #: Indices and data streams that Holdfast or Elasticsearch may create automatically in any cluster.
 AUTOMATIC = (
     INDEX,
     TEST_RESTORE_PREFIX + INDEX,
+    DRILL_INDEX,
     "ilm-history-*",
     ".slm-history-*",
     ".watcher-history-*",

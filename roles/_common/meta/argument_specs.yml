@@ -17,6 +17,14 @@ argument_specs:
         type: list
         elements: str
         required: true
+  drill_metrics:
+    short_description: Show the result of a drill module
+    description: Stores its statistics in the fact recorded_metrics.
+    options:
+      drill_metrics_result:
+        description: The module's result, with statistics and summary.
+        type: dict
+        required: true
   recorded:
     short_description: Run an operation of a service and record it in the audit log
     description: >-
@@ -31,6 +39,10 @@ argument_specs:
         description: The operation, which is the name of a task file in the role.
         type: str
         required: true
+      recorded_continue:
+        description: Whether the hosts continue after a failure. Its cause is then in the fact recorded_failure.
+        type: bool
+        default: false
   turn:
     short_description: Process one host in a rolling reboot, a rolling restart or a switchover
     description: Records the start and the end in the audit log, and fails if the host's members do not recover.

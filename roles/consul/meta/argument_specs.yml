@@ -238,3 +238,7 @@ argument_specs:
     short_description: Remove a server from a Consul cluster
     description: Takes the variables of the entry point main. The server may be dead or no longer in the inventory.
     options: {}
+  drill:
+    short_description: Test the latest backup of a Consul cluster
+    description: Takes the variables of the main entry point. Restores to a temporary server on one member, and removes it.
+    options: {}

@@ -51,4 +51,4 @@ connect:
   ports: [https, dns]
   users: consul_tokens
   settings: {datacenter: consul_datacenter}
-operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]

@@ -291,3 +291,7 @@ argument_specs:
     description: Takes the variables of the entry point main. Relocates the member's shards first. The member may be dead
       or no longer in the inventory. Its data stays on disk.
     options: {}
+  drill:
+    short_description: Test the latest backup of an Elasticsearch cluster
+    description: Takes the variables of the main entry point. Restores to a hidden index, and deletes it.
+    options: {}

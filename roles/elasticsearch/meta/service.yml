@@ -44,5 +44,5 @@ connect:
   ports: [http]
   users: elasticsearch_users
   example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/"]
-operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]
 title: Elasticsearch

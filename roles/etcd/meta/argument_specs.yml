@@ -166,3 +166,7 @@ argument_specs:
     short_description: Remove a member from an etcd cluster
     description: Takes the variables of the main entry point. The member may be down, or no longer in the inventory.
     options: {}
+  drill:
+    short_description: Test the latest backup of an etcd cluster
+    description: Takes the variables of the main entry point. Restores to a temporary server on one member, and removes it.
+    options: {}

@@ -26,4 +26,4 @@ types:
   etcd_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 units: [etcd.service]
 connect: {ports: [client], user: root, secret: root}
-operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]

@@ -49,5 +49,5 @@ connect:
   ports: [client, management]
   users: rabbitmq_users
   settings: {vhosts: rabbitmq_vhosts}
-operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]
 title: RabbitMQ

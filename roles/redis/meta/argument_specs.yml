@@ -230,3 +230,7 @@ argument_specs:
     short_description: Remove a member from a Redis cluster
     description: Takes the variables of the main entry point. The member may be down, or no longer in the inventory.
     options: {}
+  drill:
+    short_description: Test the latest backup of a Redis cluster
+    description: Takes the variables of the main entry point. Restores to a temporary server on one member, and removes it.
+    options: {}

@@ -48,4 +48,4 @@ connect:
   users: redis_users
   settings: {topology: redis_topology, sentinel_master: redis_cluster_name}
   example: [redis-cli, --tls, --cacert, "{ca}", -h, "{host}", -p, "{port}", --user, "{user}", --askpass]
-operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]

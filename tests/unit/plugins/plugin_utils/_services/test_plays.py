@@ -43,7 +43,7 @@ def test_all_plays_are_kept_unless_every_tag_is_a_service(tags: list[str]) -> No
     ("operation", "tag", "fix"),
     [
         ("restore", "postgres", "did you mean 'postgresql'?"),
-        ("drill", "redis", "known: kubernetes, postgresql"),
+        ("drill", "nginx", "known: consul, elasticsearch, etcd, "),
         ("upgrade", "", "known: consul, consul_agent, "),
     ],
 )

@@ -1,0 +1,14 @@
+---
+- name: Restore the latest backup to a temporary server and check the data
+  holdfast.platform.consul_drill:
+    datacenter: "{{ consul_datacenter }}"
+    timeout: "{{ drill_timeout | default(omit, true) }}"
+  run_once: true
+  register: __consul_drill
+
+- name: Record the drill results
+  ansible.builtin.import_role:
+    name: holdfast.platform._common
+    tasks_from: drill_metrics.yml
+  vars:
+    drill_metrics_result: "{{ __consul_drill }}"
