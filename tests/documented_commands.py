@@ -26,7 +26,7 @@ DOCS = [ROOT / "README.md", *MANUAL, *ROOT.glob("roles/*/README.md")]
 RUNBOOKS = [
     path for path in DOCS if path.parent.name == "operations" and path.stem not in ("commands", "lab", "chaos", "ci")
 ]
-NEED_AN_OPTION = {"drain", "reboot", "restore", "rotate", "silence", "undrain", "unsilence"}
+NEED_AN_OPTION = {"drain", "drill", "reboot", "restore", "rotate", "silence", "undrain", "unsilence"}
 
 
 def page_commands(path: Path) -> list[list[str]]:

@@ -56,5 +56,5 @@ class LookupModule(SecretsLookup):
         }
         records = evidence.valid_records(evidence.read(evidence_file.path(self.variables, self._templar))[0])
         groups = self.inventory.groups_with_hosts()
-        services = self.catalogue.backed_up(groups)
-        return [site_metrics.metrics(secrets, records, [item.name for item in services if "drill" in item.operations])]
+        drilled = [item.name for item in self.catalogue.plays("drill") if item.name in groups]
+        return [site_metrics.metrics(secrets, records, drilled)]

@@ -67,7 +67,7 @@ def _restore_test_samples(
     }
     for record in records:
         restored = record["operation"] in ("drill", "restore") and record.get("outcome") == "succeeded"
-        if restored and record.get("service") in last_tested:
+        if restored and record.get("service") in drilled:
             last_tested[record["service"]] = record["time"]
     for service, timestamp in sorted(last_tested.items()):
         yield "holdfast_restore_tested_timestamp_seconds", "service", service, datetime.fromisoformat(timestamp)

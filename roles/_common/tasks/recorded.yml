@@ -78,7 +78,12 @@
     state: witnessed
   ignore_unreachable: true
 
+- name: Pass the cause of a failure to the caller
+  ansible.builtin.set_fact:
+    recorded_failure: "{{ __common_failed }}"  # noqa: var-naming[no-role-prefix]
+  when: recorded_continue | default(false) | bool
+
 - name: Fail the hosts on which the operation failed
   ansible.builtin.fail:
     msg: "{{ recorded_operation }} of {{ recorded_service }} failed on this host; the audit log records it as operation {{ __common_started.id }}"
-  when: __common_failed | length > 0
+  when: __common_failed | length > 0 and not recorded_continue | default(false) | bool

@@ -75,11 +75,14 @@ def restore(options: Options, *, service: str | None, everything: bool, to: str 
     perform(options, Operation("restore", variables, effects))
 
 
-@click.command(cls=SiteCommand, epilog="holdfast drill postgresql")
-@parsing.service
-def drill(options: Options, service: str) -> None:
+@click.command(cls=SiteCommand, epilog="holdfast drill postgresql\nholdfast drill --all")
+@parsing.optional_service
+@click.option("--all", "everything", is_flag=True, help="Every service; continues after a failed drill.")
+def drill(options: Options, service: str | None, *, everything: bool) -> None:
     """Test a restore without touching the service."""
-    perform(options, Operation("drill", {"site_service": service}))
+    if bool(service) == everything:
+        raise click.UsageError("specify either a service or --all")
+    perform(options, Operation("drill", {"site_service": service or "all"}))
 
 
 COMMANDS = (backup, restore, drill)

@@ -52,3 +52,10 @@ def test_only_a_successful_drill_or_restore_marks_a_backup_as_tested(
         'restore_tested_timestamp_seconds{service="redis"}': expected_day,
         'copy_proven_seconds{service="redis"}': expected_day,
     }
+
+
+def test_service_without_a_backup_secret_is_covered_from_its_first_drill() -> None:
+    record = {"operation": "drill", "service": "search", "outcome": "succeeded", "time": STARTED}
+    assert values(site_metrics.metrics({}, [record], ["search"]))[
+        'restore_tested_timestamp_seconds{service="search"}'
+    ] == pytest.approx(3)
