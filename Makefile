@@ -98,6 +98,10 @@ logs: venv ## search the logs: SINCE=1h, LEVEL=error, SERVICE=postgresql, HOST=d
 dashboards: venv ## write charts of the last HOURS=24 to dashboards.html; read-only
 	@$(holdfast) dashboards $(call option,hours,$(HOURS)) -- $(ARGS)
 
+.PHONY: report
+report: venv ## write the disaster recovery report to report.html; read-only
+	@$(holdfast) report -- $(ARGS)
+
 .PHONY: backup
 backup: venv ## back up SERVICE=postgresql, or all services, to every backup store
 	@$(holdfast) backup create $(service) -- $(ARGS)
@@ -187,10 +191,10 @@ backup-rollback: venv ## return the off-site bucket to its state at TO='2026-11-
 
 # In a lab, the spare host is recreated first. Elsewhere, the hosts of the pool `spare` are used as they are.
 .PHONY: drill
-drill: venv ## test-restore the latest backup of SERVICE=postgresql (on the spare host) or kubernetes, verify it and clean up
-	@begin=$$(date +%s); if [ -f '$(home)/lab.json' ] && [ '$(SITE)' = lab ]; then \
+drill: venv ## test-restore the latest backup of SERVICE=postgresql, or ALL=1, verify it and clean up
+	@begin=$$(date +%s); if [ -f '$(home)/lab.json' ] && [ '$(SITE)' = lab ] && [ -n '$(ALL)$(findstring postgresql,$(SERVICE))$(filter all,$(SERVICE))' ]; then \
 		$(lab) renew '$(SPARE)' && $(holdfast) deploy -- --tags base --limit '$(SPARE)' || exit 1; fi; \
-	$(holdfast) drill $(service) -- -e $(call quoted,$(SERVICE))_drill_begun=$$begin $(ARGS)
+	$(holdfast) drill $(service) $(if $(ALL),--all) -- $(if $(ALL),,-e $(call quoted,$(SERVICE))_drill_begun=$$begin) $(ARGS)
 
 ## Zone failures (ZONE=b)
 

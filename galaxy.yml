@@ -35,6 +35,7 @@ build_ignore:
   - cli
   - collections
   - dashboards.html
+  - report.html
   - docs/reference
   - docs/sphinx
   - "docs/*.rst"

@@ -18,7 +18,7 @@ from holdfast_cli import installation
 from holdfast_cli.errors import USAGE, CommandError
 
 SCHEMA_FILE = ".schemas/site.json"
-GITIGNORE = (".venv/", ".lock", "*.kubeconfig", "*vault-password*", "dashboards.html")
+GITIGNORE = (".venv/", ".lock", "*.kubeconfig", "*vault-password*", "dashboards.html", "report.html")
 #: What a service cannot run without, beside what its descriptor `uses`.
 COMPANIONS = {"kubernetes": ["kubernetes_node"], "kubernetes_worker": ["kubernetes_node"], "logs": ["elasticsearch"]}
 PUBLIC_KEY = re.compile(r"(ssh-|ecdsa-|sk-)\S+ [A-Za-z0-9+/=]+( .*)?")

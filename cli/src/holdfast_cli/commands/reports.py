@@ -127,4 +127,11 @@ def dashboards(options: Options, hours: str | None, output: str | None) -> None:
     perform(options, report("dashboards", {"dashboards_hours": hours, "dashboards_file": file}))
 
 
-COMMANDS = (status, verify, assess, connect, logs, evidence, dashboards)
+@click.command("report", cls=SiteCommand, epilog="holdfast report --output north.html")
+@click.option("--output", metavar="FILE", help="Where to write the page. Default: report.html.")
+def recovery_report(options: Options, output: str | None) -> None:
+    """Write a disaster recovery report as an HTML page."""
+    perform(options, report("report", {"report_file": str(Path(output).absolute()) if output else None}))
+
+
+COMMANDS = (status, verify, assess, connect, logs, evidence, dashboards, recovery_report)
