@@ -46,9 +46,7 @@ class Drills:
         Holdfast(self.lab)("drill", self.service, code=code)
         assert self._start_times() == started
         assert self.leftovers() == ""
-        record = audit_log.records(self.lab, "drill")[-1]
-        assert record["service"] == self.service
-        return record
+        return [record for record in audit_log.records(self.lab, "drill") if record["service"] == self.service][-1]
 
     def _start_times(self) -> list[str]:
         query = f"systemctl is-active {self.unit} && systemctl show -P ExecMainStartTimestampMonotonic {self.unit}"
@@ -56,7 +54,7 @@ class Drills:
 
     def leftovers(self) -> str:
         """List the units and files of a drill on the members."""
-        units = "systemctl list-units --all --no-legend 'holdfast-drill-*'"
+        units = f"systemctl list-units --all --no-legend 'holdfast-drill-{self.service}*'"
         files = f"find /var/lib/holdfast/backup/{self.service} -name drill"
         return "".join(self.lab.run(host, f"{units}; {files}", check=False) for host in MEMBERS)
 

@@ -57,12 +57,12 @@ from functools import partial
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._backup import drill
-from ..module_utils._consul.drill import COPIES, check
+from ..module_utils._consul.drill import DISK_FACTOR, check
 
 
 def main() -> None:
     module = AnsibleModule(argument_spec={**drill.ARGUMENTS, "datacenter": {"type": "str", "required": True}})
-    drill.execute(module, "consul", partial(check, datacenter=module.params["datacenter"]), copies=COPIES)
+    drill.execute(module, "consul", partial(check, datacenter=module.params["datacenter"]), disk_factor=DISK_FACTOR)
 
 
 if __name__ == "__main__":

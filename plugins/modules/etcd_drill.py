@@ -49,12 +49,12 @@ summary:
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._backup import drill
-from ..module_utils._etcd.drill import COPIES, check
+from ..module_utils._etcd.drill import DISK_FACTOR, check
 
 
 def main() -> None:
     module = AnsibleModule(argument_spec=drill.ARGUMENTS)
-    drill.execute(module, "etcd", check, copies=COPIES)
+    drill.execute(module, "etcd", check, disk_factor=DISK_FACTOR)
 
 
 if __name__ == "__main__":

@@ -63,13 +63,13 @@ def latest(listings: Mapping[str, Sequence[restic.StoredBackup] | str]) -> tuple
         raise Failed("; ".join([str(error), *warnings])) from error
 
 
-def disk_needed(manifest: Mapping[str, Any], copies: int) -> int:
-    """Return the bytes needed for the download and for the server's copies of the uncompressed data."""
+def disk_needed(manifest: Mapping[str, Any], disk_factor: int) -> int:
+    """Return the bytes needed for the download and for `disk_factor` times the uncompressed data."""
     download = sum(int(file["bytes"]) for file in manifest["files"].values())
-    return download + copies * max(download, int(manifest["figures"].get("bytes", 0))) + DISK_RESERVE
+    return download + disk_factor * max(download, int(manifest["figures"].get("bytes", 0))) + DISK_RESERVE
 
 
-def drill(service: str, check: Check, *, copies: int, timeout: float) -> tuple[dict[str, Any], list[str]]:
+def drill(service: str, check: Check, *, disk_factor: int, timeout: float) -> tuple[dict[str, Any], list[str]]:
     """Test a service's latest backup, and return the metrics and warnings. Raises Failed and BackupError."""
     path = Path("/etc/holdfast/backup", service, "settings.json")
     if not path.exists():
@@ -80,7 +80,7 @@ def drill(service: str, check: Check, *, copies: int, timeout: float) -> tuple[d
         age = time.time() - backup.time
         settings.home.mkdir(mode=0o700, parents=True, exist_ok=True)
         with sandbox(f"holdfast-drill-{service}", settings.home / "drill") as box:
-            needed = disk_needed(restic.read_manifest(settings, backup), copies)
+            needed = disk_needed(restic.read_manifest(settings, backup), disk_factor)
             require(f"drill of {service}", lambda: check_free_space(box.directory, needed))
             started = time.monotonic()
             manifest = restic.fetch(settings, backup, box.directory / "backup")
@@ -114,10 +114,10 @@ def metrics(backup: restic.StoredBackup, counts: Mapping[str, int], seconds: Map
     }
 
 
-def execute(module: Any, service: str, check: Check, *, copies: int) -> None:
-    """Run a drill for an AnsibleModule with ARGUMENTS, and exit. copies: of the data, which the server writes."""
+def execute(module: Any, service: str, check: Check, *, disk_factor: int) -> None:
+    """Run a drill for an AnsibleModule with ARGUMENTS, and exit. disk_factor: see `disk_needed`."""
     try:
-        result, warnings = drill(service, check, copies=copies, timeout=module.params["timeout"])
+        result, warnings = drill(service, check, disk_factor=disk_factor, timeout=module.params["timeout"])
     except (Failed, OSError, restic.BackupError) as error:
         module.fail_json(msg=str(error))
     for warning in warnings:

@@ -15,8 +15,8 @@ from . import restore
 from .client import Client, path
 from .snapshot import ACCESS, SNAPSHOT
 
-#: Copies of the uncompressed state that the server writes: a temporary file and a Raft snapshot.
-COPIES = 2
+#: The server writes the uncompressed state twice: a temporary file and a Raft snapshot.
+DISK_FACTOR = 2
 #: Consul needs up to four times the size of its state in memory (its documentation, "Capacity planning").
 BASE_MEMORY, MEMORY_FACTOR = 256 * 2**20, 4
 _PORT, _KEY = 8501, "holdfast/drill"

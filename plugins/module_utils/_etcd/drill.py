@@ -13,8 +13,8 @@ from .._host.run import Failed, run
 from . import restore
 from .snapshot import ACCESS, SNAPSHOT
 
-#: Copies of the snapshot that the member writes.
-COPIES = 1
+#: The member writes one database of the snapshot's size.
+DISK_FACTOR = 1
 #: Bytes of memory beyond the size of the database, which bounds its index.
 BASE_MEMORY = 128 * 2**20
 _KEY = "holdfast/drill"

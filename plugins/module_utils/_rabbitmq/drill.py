@@ -19,7 +19,7 @@ from .client import Client
 from .snapshot import DEFINITIONS, backup_statistics
 
 #: The node's metadata store holds the definitions once.
-COPIES = 1
+DISK_FACTOR = 1
 #: Bytes of memory for the node, and for each empty queue.
 BASE_MEMORY, QUEUE_MEMORY = 384 * 2**20, 2**18
 #: Debian's /usr/sbin/rabbitmq-server refuses other users than root and rabbitmq.

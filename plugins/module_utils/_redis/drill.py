@@ -16,7 +16,7 @@ from .restore import key_count_problem
 from .snapshot import SNAPSHOT, coverage_problem
 
 #: The server loads the downloaded files in place.
-COPIES = 0
+DISK_FACTOR = 0
 #: Bytes of memory beyond what the data took in the live server.
 BASE_MEMORY = 64 * 2**20
 #: The live server's settings without which a snapshot may not load.

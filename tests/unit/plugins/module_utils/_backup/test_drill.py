@@ -25,11 +25,11 @@ def test_without_a_backup_the_error_names_the_unreadable_repositories() -> None:
 
 
 @pytest.mark.parametrize(
-    ("statistics", "copies", "needed"), [({}, 0, 30), ({}, 1, 60), ({"bytes": 100}, 2, 230), ({"bytes": 1}, 1, 60)]
+    ("statistics", "disk_factor", "needed"), [({}, 0, 30), ({}, 1, 60), ({"bytes": 100}, 2, 230), ({"bytes": 1}, 1, 60)]
 )
-def test_disk_estimate_covers_the_download_and_the_uncompressed_copies(statistics, copies, needed) -> None:
+def test_disk_estimate_covers_the_download_and_the_restored_data(statistics, disk_factor, needed) -> None:
     manifest = {"files": {"one": {"bytes": 10}, "two": {"bytes": 20}}, "figures": statistics}
-    assert drill.disk_needed(manifest, copies) == needed + drill.DISK_RESERVE
+    assert drill.disk_needed(manifest, disk_factor) == needed + drill.DISK_RESERVE
 
 
 def test_server_gets_a_share_of_the_available_memory_or_is_refused() -> None:
