@@ -187,13 +187,16 @@ class Lab:
         self._write("lab.json", json.dumps({**state, "offsite": offsite}, indent=2) + "\n")
 
     def wipe(self) -> None:
-        """Destroy all hosts at once, and create empty ones in another network. The secrets and the bucket remain."""
+        """Destroy all hosts at once, and create empty ones in another network.
+
+        What is outside a site remains: the secrets, the bucket, and the shared directory that stands for a file server.
+        """
         state, client = self._must_exist(), self._client
         with machine.locked(self.home, f"lab '{self.name}'"):
             running = [host for host in self.containers(client).values() if host.status == "running"]
             in_parallel(lambda host: host.kill(signal="SIGKILL"), running)
             chosen = network.choose(IPv4Network(state["network"]), _networks_in_use(client))
-            self._remove_objects(client)
+            self._remove_objects(client, keep=f"{self.name}-shared")
             self._write("lab.json", json.dumps({**state, "network": str(chosen)}, indent=2) + "\n")
         self.up(state["site"])
 
@@ -385,7 +388,7 @@ class Lab:
             shutil.rmtree(machine.STATE, ignore_errors=True)
             log_progress("downloaded packages and host images removed")
 
-    def _remove_objects(self, client: docker.DockerClient, home: str | None = None) -> None:
+    def _remove_objects(self, client: docker.DockerClient, home: str | None = None, keep: str = "") -> None:
         state = self._state()
         if state:
             _close_connections(state["network"])
@@ -395,7 +398,8 @@ class Lab:
             log_progress(f"removing {len(containers)} containers of lab '{self.name}'")
         in_parallel(lambda container: self._remove_host(client, container), containers)
         for volume in client.volumes.list(filters=self._filters(home)):
-            volume.remove(force=True)
+            if volume.name != keep:
+                volume.remove(force=True)
         for item in objects:
             if isinstance(item, Network):
                 item.remove()

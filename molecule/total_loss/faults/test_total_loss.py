@@ -137,6 +137,13 @@ def test_one_command_rebuilds_the_site(lab: RunningLab) -> None:
     assert [(one["service"], one["repository"]) for one in listed if not one["backups"]] == []
 
 
+def test_drills_and_report_include_the_bucket(lab: RunningLab, tmp_path) -> None:
+    holdfast, page = Holdfast(lab), tmp_path / "report.html"
+    assert len(re.findall(r"(?:etcd|postgresql|redis) +passed", holdfast("drill", "--all"))) == len(SERVICES)
+    assert "Whole-site restore" in holdfast("report", "--output", str(page))
+    assert "offsite" in page.read_text(encoding="utf-8")
+
+
 def test_ransomware_cannot_destroy_the_backups(lab: RunningLab) -> None:
     holdfast, bucket = Holdfast(lab), disasters.hosts_view(lab)
     write(lab, "good")
