@@ -60,7 +60,8 @@ class Drills:
 
     def back_up(self) -> None:
         """Take a backup as the timer does."""
-        start = f"systemctl start holdfast-backup-{self.service}.service"
+        unit = f"holdfast-backup-{self.service}.service"
+        start = f"systemctl reset-failed {unit}; systemctl start {unit}"  # resets the unit's start limit
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda host: self.lab.run(host, start, timeout=300), MEMBERS))
 

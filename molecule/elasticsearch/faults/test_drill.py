@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -13,7 +14,7 @@ from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.d
 from molecule.elasticsearch.conftest import MEMBERS, Search
 from tests.drills import Drills
 
-INDEX = "shop-drilled"
+INDEX = "orders-drilled"
 REPOSITORY = "/srv/shared/elasticsearch"
 
 
@@ -57,7 +58,7 @@ def test_corrupt_snapshot_fails_the_drill_and_leaves_a_green_cluster(search: Sea
     search.lab.run(MEMBERS[0], "tar -cPf /var/tmp/blobs.tar -T /var/tmp/blobs")
     try:
         search.lab.run(MEMBERS[0], f"for file in $(cat /var/tmp/blobs); do {damage}; done")
-        assert "a shard cannot be restored" in drills.fails()
+        assert re.search("a shard cannot be restored: .*CorruptIndexException", drills.fails())
     finally:
         search.lab.run(MEMBERS[0], "tar -xPf /var/tmp/blobs.tar")
     assert "holdfast-drill" not in indices(search)

@@ -18,8 +18,8 @@ from tests.waiting import eventually
 
 #: Suspends the drill's module while its server runs, and prints the process IDs of both.
 SUSPEND = """
-until server=$(pgrep -u holdfast-drill-etcd -x etcd 2>/dev/null); do sleep 0.01; done
-module=$(ps -o ppid= -p $(pgrep -f '^systemd-run --pipe --unit=holdfast-drill-etcd'))
+until server=$(pgrep -f '^[^ ]*etcd --name=drill'); do [ $SECONDS -lt 100 ] && sleep 0.05 || exit 1; done
+module=$(ps -o ppid= -p $(pgrep -f '^systemd-run .*--unit=holdfast-drill-etcd .*--pipe'))
 kill -STOP $module && echo $module $server
 """
 
@@ -80,16 +80,15 @@ def test_server_is_isolated_and_disappears_when_the_drill_is_killed(etcd: Etcd, 
         module, server = run(SUSPEND).split()
         try:
             assert re.findall(r"(\w+):", run(f"cat /proc/{server}/net/dev")) == ["lo"]
-            assert run(f"cd /proc/{server}/root/var/lib && find . -maxdepth 4").split()[-1] == (
-                "./holdfast/backup/etcd/drill"
-            )
+            assert run(f"ls /proc/{server}/root/var/lib/holdfast/backup/etcd").split() == ["drill"]
+            assert int(run(f"stat -c %u /proc/{server}")) not in (0, int(run("id -u etcd")))
             assert run(f"ls /proc/{server}/root/var/lib").split() == ["holdfast"]
             assert run(f"ls /proc/{server}/root/etc/holdfast") == ""
             assert "holdfast-drill-etcd-server.service" in drills.leftovers()
         finally:
             run(f"kill -KILL {module}")
         assert drill.result().returncode == 2
-    eventually(lambda: drills.leftovers() == "", 30, "systemd has removed the sandbox")
+    eventually(lambda: drills.leftovers() == "", 10, "systemd has removed the sandbox")
 
 
 def test_drill_removes_the_files_that_a_power_failure_left(etcd: Etcd, drills: Drills) -> None:

@@ -42,16 +42,10 @@ def memory_limit(meminfo: str, needed: int) -> int:
     return limit
 
 
-def _unit_options(name: str, directory: Path) -> list[str]:
-    """Return the options of `systemd-run` that the anchor and the server share."""
-    properties = [
-        "DynamicUser=yes",  # also makes the file system read-only
-        f"User={name}",
-        "TemporaryFileSystem=/var:ro /run:ro",  # hides the services' data and sockets
-        "InaccessiblePaths=-/etc/holdfast -/srv",
-        f"BindPaths={directory}",
-    ]
-    return ["--quiet", "--collect", "--service-type=exec", *(f"--property={entry}" for entry in properties)]
+def _systemd_run(unit: str, user: str, properties: Sequence[str]) -> list[str]:
+    """Return the command that starts a transient unit. Its dynamic user sees a read-only file system."""
+    options = [f"--property={entry}" for entry in ("DynamicUser=yes", f"User={user}", *properties)]
+    return ["systemd-run", "--quiet", "--collect", "--service-type=exec", f"--unit={unit}", *options]
 
 
 @dataclass(frozen=True)
@@ -102,15 +96,15 @@ class Sandbox:
         run(["chown", "-R", "--no-dereference", f"{owner.st_uid}:{owner.st_gid}", str(self.directory)])
         properties = [
             f"NetworkNamespacePath=/proc/{self.pid}/ns/net",
+            "TemporaryFileSystem=/var:ro /run:ro",  # hides the services' data and sockets
+            "InaccessiblePaths=-/etc/holdfast -/srv",
+            f"BindPaths={self.directory}",
             f"WorkingDirectory={self.directory}",
             f"MemoryMax={limit}",
             *("OOMScoreAdjust=1000", "CPUWeight=20", "IOWeight=20", "Nice=10", "KillSignal=SIGKILL"),
         ]
-        run([
-            "systemd-run", f"--unit={unit}", *_unit_options(self.name, self.directory),
-            *(f"--property={entry}" for entry in properties),
-            *(f"--setenv={name}={value}" for name, value in (environment or {}).items()), "--", *argv,
-        ])  # fmt: skip
+        variables = [f"--setenv={name}={value}" for name, value in (environment or {}).items()]
+        run([*_systemd_run(unit, self.name, properties), *variables, "--", *argv])
         try:
             _await_ready(unit, probe, seconds)
             yield
@@ -155,12 +149,9 @@ def sandbox(name: str, directory: Path) -> Iterator[Sandbox]:
     """
     _remove(name, directory)
     directory.mkdir(mode=0o700)
-    argv = [
-        "systemd-run", "--pipe", f"--unit={name}", *_unit_options(name, directory), "--property=PrivateNetwork=yes",
-        f"--property=ExecStopPost=-+systemctl stop {name}-server.service",
-        f"--property=ExecStopPost=+rm -rf -- {directory}",
-        "--", "sh", "-c", "echo ready && exec cat",
-    ]  # fmt: skip
+    cleanup = [f"ExecStopPost=-+systemctl stop {name}-server.service", f"ExecStopPost=+rm -rf -- {directory}"]
+    argv = _systemd_run(name, name, ["PrivateNetwork=yes", *cleanup])
+    argv += ["--pipe", "--", "sh", "-c", "echo ready && exec cat"]
     pipe = subprocess.PIPE
     try:
         with subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT, text=True) as anchor:  # noqa: S603

@@ -45,6 +45,11 @@ def disk_problem(details: Mapping[str, Mapping[str, Any]], headroom: Collection[
     return ""
 
 
+def root_cause(details: str) -> str:
+    """Return the innermost exception of a shard's `unassigned.details`, which is a Java stack trace."""
+    return details.rpartition("Caused by: ")[2].partition("\n")[0][:400]
+
+
 def _settings(client: Client) -> dict[str, Any] | None:
     found = read(client, f"/{DRILL_INDEX}/_settings?flat_settings=true&ignore_unavailable=true")
     return next((entry["settings"] for entry in found.values()), None)
@@ -91,7 +96,7 @@ def _restore(client: Client, snapshot: catalog.Snapshot, index: str, seconds: fl
         if status == "red":
             rows = read(client, f"/_cat/shards/{DRILL_INDEX}?format=json&h=state,unassigned.details")
             cause = next(filter(None, (row["unassigned.details"] for row in rows)), "no node accepts it")
-            raise Failed(f"a shard cannot be restored: {' '.join(cause.split())[:400]}")
+            raise Failed(f"a shard cannot be restored: {root_cause(cause)}")
         return "" if status == "green" else f"it is not restored after {seconds:g} s"
 
     if reason := until(poll, seconds):

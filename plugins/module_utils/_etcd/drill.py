@@ -29,7 +29,10 @@ def check_revision(restored: int, recorded: int) -> None:
 def check(trial: Trial) -> dict[str, int]:
     """Restore the snapshot, log in with its credentials, read all keys and write one. Raises Failed."""
     plan = restore.Plan("drill", {"drill": "http://localhost:2380"}, "drill", trial.sandbox.directory)
-    run(restore.arguments(plan, trial.backup / SNAPSHOT), timeout=trial.timeout)
+    restored = run(restore.arguments(plan, trial.backup / SNAPSHOT), timeout=trial.timeout, check=False)
+    if restored.status:
+        causes = [line for line in restored.err.splitlines() if line.startswith(("Error:", "panic:"))]
+        raise Failed(f"etcdutl snapshot restore: {' '.join(causes) or restored.err[-500:]}")
     access = restore.read_credentials(trial.backup / ACCESS)
     login = {"ETCDCTL_USER": f"{access['user']}:{access['password']}"} if access["user"] else {}
 

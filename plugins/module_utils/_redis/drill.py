@@ -49,7 +49,11 @@ def check(trial: Trial) -> dict[str, int]:
     files, live = expected_keys(trial.statistics), data.read_settings()
     inherited = [word for name in _INHERITED if name in live for word in (f"--{name}", *live[name].split())]
     for file, keys in files.items():
-        memory = used_memory(run(["redis-check-rdb", str(trial.backup / file)], timeout=trial.timeout).out)
+        checked = run(["redis-check-rdb", str(trial.backup / file)], timeout=trial.timeout, check=False)
+        if checked.status:
+            cause = checked.out.rpartition("ERROR DETECTED ---")[2] + checked.err
+            raise Failed(f"redis-check-rdb rejects {file}: {' '.join(cause.split())[:300]}")
+        memory = used_memory(checked.out)
         server = ["redis-server", "--dir", str(trial.backup), "--dbfilename", file, "--save", ""]
         server += ["--sanitize-dump-payload", "yes", "--loglevel", "warning", *inherited]
         # Unlike INFO, DBSIZE fails while the server is loading.
