@@ -28,7 +28,7 @@ class ActionModule(MembersAction):
         selected = plays.selected(params["services"], self.catalogue, "drill") or context.CLIARGS.get("tags", ())
         if not everything:
             self.selected(params["services"])  # refuses a service that the site does not have
-        summary = drills.summarize(self.placed(), selected, params["outcomes"], everything=everything)
-        if everything and not summary["passed"] and not summary["problems"]:
-            summary["problems"] = ["no service of this site has a drill"]
+        summary = drills.summarize(
+            self.placed(), selected, params["outcomes"], everything=everything, check_mode=self._task.check_mode
+        )
         return {"changed": False, "round_trips": 0, **summary}

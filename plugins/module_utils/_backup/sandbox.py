@@ -5,7 +5,7 @@
 
 A transient systemd unit, the anchor, owns a network namespace with only a loopback interface, and a dynamic user. It
 lives as long as this process keeps its stdin open. When it exits, systemd stops the server and deletes the directory,
-so a killed process leaves no server and no decrypted backup behind.
+so a killed process leaves no server behind, and no files that it had written.
 """
 
 from __future__ import annotations

@@ -11,20 +11,26 @@ from typing import Any
 from .._runs import columns, evidence
 from .catalogue import Service
 
-PASSED, FAILED, NO_HOST, NO_DRILL = "passed", "failed", "not tested", "no drill"
+PASSED, FAILED, NO_HOST, NO_DRILL, SKIPPED = "passed", "failed", "not tested", "no drill", "skipped"
 
 
-def _outcome(service: Service, reasons: Mapping[str, str]) -> tuple[str, str]:
+def _outcome(service: Service, reasons: Mapping[str, str], *, check_mode: bool) -> tuple[str, str]:
     if "drill" not in service.operations:
         return NO_DRILL, "its backups are never tested"
     if not reasons:
         return NO_HOST, "no host for its drill is in this run and reachable"
-    failures = {host: reason for host, reason in reasons.items() if reason}
-    return (FAILED, evidence.reason(failures)) if failures else (PASSED, "")
+    if failures := {host: reason for host, reason in reasons.items() if reason}:
+        return FAILED, evidence.reason(failures)
+    return (SKIPPED, "check mode restores nothing") if check_mode else (PASSED, "")
 
 
 def summarize(
-    placed: Iterable[Service], selected: Collection[str], outcomes: Mapping[str, Mapping[str, str]], *, everything: bool
+    placed: Iterable[Service],
+    selected: Collection[str],
+    outcomes: Mapping[str, Mapping[str, str]],
+    *,
+    everything: bool,
+    check_mode: bool = False,
 ) -> dict[str, Any]:
     """Return a table in `lines`, the services that `passed`, and the `problems` that fail the run.
 
@@ -35,9 +41,12 @@ def summarize(
     for service in placed:
         reasons = {host: own[service.name] for host, own in outcomes.items() if service.name in own}
         if reasons or service.name in selected or (everything and "backup" in service.operations):
-            rows.append((service.name, *_outcome(service, reasons)))
+            rows.append((service.name, *_outcome(service, reasons, check_mode=check_mode)))
+    problems = [f"drill of {name} {state}: {why}" for name, state, why in rows if state in (FAILED, NO_HOST)]
+    if everything and all(state == NO_DRILL for _, state, _ in rows):
+        problems.append("no service of this site has a drill")
     return {
         "lines": columns.aligned([(name, state, "" if state == FAILED else why) for name, state, why in rows]),
         "passed": [name for name, state, _ in rows if state == PASSED],
-        "problems": [f"drill of {name} {state}: {why}" for name, state, why in rows if state in (FAILED, NO_HOST)],
+        "problems": problems,
     }

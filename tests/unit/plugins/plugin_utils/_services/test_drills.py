@@ -33,3 +33,12 @@ def test_every_service_with_backups_is_named_and_only_missing_drills_are_tolerat
 def test_services_that_were_not_selected_are_not_listed() -> None:
     summary = drills.summarize(PLACED, ["redis"], {"a": {"redis": ""}}, everything=False)
     assert summary == {"lines": ["redis  passed"], "passed": ["redis"], "problems": []}
+
+
+def test_check_mode_passes_nothing() -> None:
+    summary = drills.summarize(PLACED, ["redis"], {"a": {"redis": ""}}, everything=False, check_mode=True)
+    assert summary == {"lines": ["redis  skipped  check mode restores nothing"], "passed": [], "problems": []}
+
+
+def test_a_site_without_any_drill_fails() -> None:
+    assert drills.summarize([SHOP], [], {}, everything=True)["problems"] == ["no service of this site has a drill"]
