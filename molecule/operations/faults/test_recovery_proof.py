@@ -49,7 +49,7 @@ def test_nightly_job_continues_after_a_corrupt_backup_and_reports_it(holdfast: H
     }
     assert "drill of etcd failed" in (tmp_path / "out/drill/artifacts/job/stdout").read_text(encoding="utf-8")
     for host in lab.group("prometheus"):
-        exported = lab.run(host, "grep -rh ^holdfast_restore_tested_timestamp_seconds /var/lib --include=*.prom")
+        exported = lab.run(host, "grep ^holdfast_restore_tested /var/lib/holdfast/figures/metrics/site.prom")
         tested = {name for name, when in re.findall(r'"(\w+)"} (\d+)', exported) if int(when) > started}
         assert tested == set(SERVICES) - {"etcd"}
 
