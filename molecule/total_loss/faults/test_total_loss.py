@@ -69,10 +69,8 @@ def test_every_service_has_an_offsite_backup(lab: RunningLab) -> None:
     assert [one["point_in_time"] for one in listed if one["service"] == "postgresql"] == [True] * 3
     assert re.search(r"Off-site +etcd \w+ ago, postgresql \w+ ago, redis \w+ ago", holdfast("status"))
     key = disasters.settings(lab)["secret_key"]
-    readable = (
-        f"find /etc /usr/local /var/lib/holdfast -type f -perm -o=r -print0 | xargs -0 grep -lFf <(printf %s {key})"
-    )
-    assert lab.run("data-a1", readable, check=False) == ""
+    modes = f"grep -rlF -e {key} /etc /usr/local /var/lib/holdfast /var/log | xargs stat --format=%a"
+    assert set(lab.run("data-a1", modes).split()) == {"600"}
 
 
 def test_site_with_data_is_refused(lab: RunningLab) -> None:
@@ -164,13 +162,14 @@ def test_ransomware_cannot_destroy_the_backups(lab: RunningLab) -> None:
     for key in {version.key for version in versions}:
         bucket.request("PUT", key, {})
         bucket.request("DELETE", key, {})
-    assert "backup rollback" in holdfast("restore", "--all", "--yes", code=2)
-
-    assert "objects restored" in holdfast(*documented("offsite", "backup rollback --to TIME", before_attack), "--yes")
-    assert "0 deleted or overwritten objects" in holdfast("backup", "rollback", "--to", before_attack, "--yes")
 
     def refused(**variables: object) -> str:
         return " ".join(holdfast("restore", "--all", "--yes", "-e", json.dumps(variables), code=2).split())
+
+    assert "backup rollback" in refused()
+
+    assert "objects restored" in holdfast(*documented("offsite", "backup rollback --to TIME", before_attack), "--yes")
+    assert "0 deleted or overwritten objects" in holdfast("backup", "rollback", "--to", before_attack, "--yes")
 
     correct = disasters.settings(lab)
     assert "site_offsite.secret_key" in refused(site_offsite=correct | {"secret_key": "wrong"})
