@@ -33,7 +33,7 @@ TRANSFER_TIMEOUT = 300
 def completed(wal: Path) -> set[str]:
     """Return the complete segments and the timeline history files in pg_wal."""
     marked = {file.stem for file in (wal / "archive_status").iterdir() if backups.SEGMENT.fullmatch(file.stem)}
-    return marked | {file.name for file in wal.glob("*.history")}
+    return {file.name for file in wal.iterdir() if file.name in marked or file.suffix == ".history"}
 
 
 def is_leader(data: Path) -> bool:
@@ -71,8 +71,9 @@ class Uploader:
         if now - self.compared > COMPARE_INTERVAL or not any(map(backups.SEGMENT.fullmatch, self.uploaded & local)):
             self.uploaded, recycled = self.compare() if local else (set(), set())
             self.compared = now
-        for name in sorted((local | recycled) - self.uploaded):
-            self.upload(name)
+        # A lost segment must not hold up the later ones, which the next backup needs.
+        if lost := [name for name in sorted((local | recycled) - self.uploaded) if not self.upload(name)]:
+            raise backups.Failed(f"{lost[0]} is neither in pg_wal nor in a reachable backup store")
         self.uploaded = local
         if now - self.reported >= METRIC_INTERVAL:
             write_metric(now)
@@ -92,23 +93,25 @@ class Uploader:
                     stored |= backups.segments(self.settings, store, contents(store))
         return backups.segments(self.settings, backups.OFFSITE, held), {name for name in stored if name >= start}
 
-    def upload(self, name: str) -> None:
-        """Upload one file."""
+    def upload(self, name: str) -> bool:
+        """Upload one file, and return whether it could be found."""
         with tempfile.TemporaryDirectory() as directory:
             file = Path(directory, name)
             with contextlib.suppress(FileNotFoundError):
                 shutil.copyfile(self.wal / name, file)
             # PostgreSQL renames a segment before it overwrites it.
-            if not file.exists() or not (self.wal / name).exists():
-                self.download(file)
-            self.transfer(backups.OFFSITE, "archive-push", str(file))
+            found = (file.exists() and (self.wal / name).exists()) or self.download(file)
+            if found:
+                self.transfer(backups.OFFSITE, "archive-push", str(file))
+            return found
 
-    def download(self, file: Path) -> None:
-        """Read a segment from the first backup store that has it."""
+    def download(self, file: Path) -> bool:
+        """Read a segment from the first backup store that has it, and return whether one did."""
         for store in backups.archive_stores(self.settings):
             with contextlib.suppress(backups.Failed):
-                return self.transfer(store, "archive-get", file.name, str(file))
-        raise backups.Failed(f"{file.name} is neither in pg_wal nor in a reachable backup store")
+                self.transfer(store, "archive-get", file.name, str(file))
+                return True
+        return False
 
     def transfer(self, store: str, *arguments: str) -> None:
         """Run an archive command of pgBackRest on one repository."""

@@ -41,6 +41,8 @@ LIST_BUCKET = (
 SYNCED_FILE = "metrics/offsite.prom"
 DAY = 86400
 SEGMENT = re.compile(r"[0-9A-F]{24}")
+# A segment's file in a store, where its checksum follows. Files such as SEGMENT.partial cannot replace it.
+ARCHIVED_SEGMENT = re.compile(r"/([0-9A-F]{24})-")
 # Seconds before a skipped store is retried.
 RETRY_INTERVAL = 600
 # Seconds to wait for the leader to stream a segment before trying the stores, and also how long the stores are tried.
@@ -553,8 +555,8 @@ def segments(settings: Mapping[str, Any], store: str, held: Mapping[str, Any]) -
             listed = command([*LIST_BUCKET, config, path], timeout=300)
         else:
             listed = pgbackrest(config, settings["stanza"], "repo-ls", "--recurse", path, timeout=120)
-        names |= {line.rpartition("/")[2][:24] for line in listed.splitlines() if "/" in line}
-    return {name for name in names if SEGMENT.fullmatch(name)}
+        names |= set(ARCHIVED_SEGMENT.findall(listed))
+    return names
 
 
 def upload_lag() -> float | None:
