@@ -23,7 +23,7 @@
     - name: Show the result of each drill
       ansible.builtin.debug:
         msg: "{{ drill_summarized.lines }}"
-      when: drill_summarized.lines | length > 1
+      when: drill_summarized.lines | length > (0 if ansible_check_mode else 1)
       run_once: true
 
     - name: Update the restore test metrics for Prometheus

@@ -3,7 +3,7 @@
   holdfast.platform.consul_drill:
     datacenter: "{{ consul_datacenter }}"
     timeout: "{{ drill_timeout | default(omit, true) }}"
-  run_once: true
+  when: inventory_hostname == ansible_play_hosts | first
   register: __consul_drill
 
 - name: Record the drill results

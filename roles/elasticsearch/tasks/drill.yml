@@ -5,7 +5,7 @@
     timeout: "{{ drill_timeout | default(omit, true) }}"
   module_defaults:
     holdfast.platform.elasticsearch_drill: "{{ __elasticsearch_access }}"
-  run_once: true
+  when: inventory_hostname == ansible_play_hosts | first
   register: __elasticsearch_drill
 
 - name: Record the drill results

@@ -2,7 +2,7 @@
 - name: Restore the latest backup to a temporary server and check the data
   holdfast.platform.rabbitmq_drill:
     timeout: "{{ drill_timeout | default(omit, true) }}"
-  run_once: true
+  when: inventory_hostname == ansible_play_hosts | first
   register: __rabbitmq_drill
 
 - name: Record the drill results
