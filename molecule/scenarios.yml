@@ -41,7 +41,7 @@ scenarios:
   smoke: {minutes: 12}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
-  total_loss: {command: micromamba}
+  total_loss: {minutes: 33, command: micromamba}
 
 # Aliases accepted by SCENARIO=.
 aliases:

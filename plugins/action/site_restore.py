@@ -75,7 +75,8 @@ class ActionModule(MembersAction):
             result["host"]["unconfigured"] = [
                 one.name
                 for one in services
-                if role_variables.read(one, "backups", self.variables, self._templar, self._loader) is False
+                if not one.backup  # the plan reads the repositories of the others
+                and role_variables.read(one, "backups", self.variables, self._templar, self._loader) is False
             ]
         return result
 

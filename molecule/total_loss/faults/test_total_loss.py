@@ -22,6 +22,8 @@ from tests.operating import Holdfast, assert_no_lost_writes
 from tests.waiting import eventually
 
 SERVICES = ("etcd", "postgresql", "redis")
+#: The file in the lab's directory with the last time at which the data was good.
+TARGET = "last-good-time"
 JOURNAL = "/var/lib/holdfast/site-restore.json"
 
 
@@ -62,6 +64,11 @@ def segments(lab: RunningLab) -> set[str]:
     return {match[1] for key in keys if (match := re.search(r"/([0-9A-F]{24})-", key))}
 
 
+def refused(lab: RunningLab, **variables: object) -> str:
+    """Return the output of a restore that must fail, without line breaks."""
+    return " ".join(Holdfast(lab)("restore", "--all", "--yes", "-e", json.dumps(variables), code=2).split())
+
+
 def test_every_service_has_an_offsite_backup(lab: RunningLab) -> None:
     holdfast = Holdfast(lab)
     listed = holdfast.json("backup", "list")["repositories"]
@@ -74,8 +81,7 @@ def test_every_service_has_an_offsite_backup(lab: RunningLab) -> None:
 
 
 def test_site_with_data_is_refused(lab: RunningLab) -> None:
-    output = Holdfast(lab)("restore", "--all", "--yes", code=2)
-    assert "data-a1 is not empty" in output
+    assert "data-a1 is not empty" in refused(lab)
 
 
 def test_frozen_bucket_stalls_nothing_and_misses_no_wal(lab: RunningLab) -> None:
@@ -146,7 +152,7 @@ def test_ransomware_cannot_destroy_the_backups(lab: RunningLab) -> None:
     holdfast, bucket = Holdfast(lab), disasters.hosts_view(lab)
     write(lab, "good")
     holdfast("backup")
-    target = now()
+    (lab.lab.home / TARGET).write_text(now())
     write(lab, "encrypted")
     holdfast("backup")
     before_attack = now()
@@ -162,24 +168,25 @@ def test_ransomware_cannot_destroy_the_backups(lab: RunningLab) -> None:
     for key in {version.key for version in versions}:
         bucket.request("PUT", key, {})
         bucket.request("DELETE", key, {})
-
-    def refused(**variables: object) -> str:
-        return " ".join(holdfast("restore", "--all", "--yes", "-e", json.dumps(variables), code=2).split())
-
-    assert "backup rollback" in refused()
+    assert "backup rollback" in refused(lab)
 
     assert "objects restored" in holdfast(*documented("offsite", "backup rollback --to TIME", before_attack), "--yes")
     assert "0 deleted or overwritten objects" in holdfast("backup", "rollback", "--to", before_attack, "--yes")
 
-    correct = disasters.settings(lab)
-    assert "site_offsite.secret_key" in refused(site_offsite=correct | {"secret_key": "wrong"})
-    assert "cannot list s3://absent/" in refused(site_offsite=correct | {"bucket": "absent"})
-    assert "has no backups" in refused(site_offsite=correct | {"prefix": "south"})
-    assert "need the site's own secrets" in refused(secrets_dir=str(lab.lab.home / "no-secrets"))
-    assert "has no time zone" in refused(site_restore_time="2026-11-21 14:00")
-    assert lab.run("data-a1", "ls /etc/holdfast", check=False) == ""
-    assert re.search("redis cannot be restored: .*wrong password", refused(redis_backup_passphrase="wrong"))
 
+def test_wrong_bucket_key_or_secrets_are_refused(lab: RunningLab) -> None:
+    correct = disasters.settings(lab)
+    assert "site_offsite.secret_key" in refused(lab, site_offsite=correct | {"secret_key": "wrong"})
+    assert "cannot list s3://absent/" in refused(lab, site_offsite=correct | {"bucket": "absent"})
+    assert "has no backups" in refused(lab, site_offsite=correct | {"prefix": "south"})
+    assert "need the site's own secrets" in refused(lab, secrets_dir=str(lab.lab.home / "no-secrets"))
+    assert "has no time zone" in refused(lab, site_restore_time="2026-11-21 14:00")
+    assert lab.run("data-a1", "ls /etc/holdfast", check=False) == ""
+    assert re.search("redis cannot be restored: .*wrong password", refused(lab, redis_backup_passphrase="wrong"))
+
+
+def test_killed_restore_to_a_point_in_time_resumes(lab: RunningLab) -> None:
+    holdfast, target = Holdfast(lab), (lab.lab.home / TARGET).read_text()
     playbook, option = ROOT / "playbooks/restore_site.yml", json.dumps({"site_restore_time": target})
 
     def postgresql_is_recovering(_output: str) -> bool:
@@ -187,7 +194,7 @@ def test_ransomware_cannot_destroy_the_backups(lab: RunningLab) -> None:
         return bool(lab.run("data-a1", "ls /var/lib/holdfast/postgresql-restore", check=False))
 
     lab.play_and_kill(playbook, "-e", option, when=postgresql_is_recovering)
-    assert "resume with the same time" in refused()
+    assert "resume with the same time" in refused(lab)
     # The killed run's step continues on the host, and keeps the cluster's lock until it ends.
     eventually(
         lambda: not lab.run("data-a1", "pgrep -f '[A]nsiballZ|^/usr/bin/python3[.0-9]*$'", check=False), 300, "it ends"
