@@ -302,3 +302,21 @@ artifacts:
         github.com/jaegertracing/jaeger: v1.75.0
       sha256:
         amd64: 6e1d7cb3a502ecdbd75bb71a3e59ff4bd24967b97d6028a24aee139b7a0d32d1
+
+  # The object store. Its Go module has no tags for these releases, so a source build uses a commit that reports this version.
+  seaweedfs:
+    version: "4.53"
+    variable: object_store_version
+    minimum: "4.53"
+    install: [weed]
+    release:
+      url: https://github.com/seaweedfs/seaweedfs/releases/download/{version}/linux_{architecture}.tar.gz
+      checksum: https://github.com/seaweedfs/seaweedfs/releases/download/{version}/linux_{architecture}.tar.gz.md5
+      member: "{program}"
+    build:
+      binaries:
+        weed: github.com/seaweedfs/seaweedfs/weed
+      modules:
+        github.com/seaweedfs/seaweedfs: v0.0.0-20261109003541-7506e5f91cd6
+      replace:
+        github.com/tyler-smith/go-bip39: github.com/cosmos/go-bip39@v1.0.0

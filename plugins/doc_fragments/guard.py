@@ -107,6 +107,7 @@ options:
           - For Kubernetes, the base URL of each control plane's API server, by member name. No member is stopped while
             another API server is not ready.
           - For RabbitMQ, the node name of each member, by member name.
+          - For the object store, the ports of each member's C(volume), C(filer) and C(s3) servers.
         type: dict
         default: {}
       program:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters that validate the Elasticsearch and RabbitMQ objects that an inventory and its files declare."""
+"""Filters that validate the Elasticsearch, RabbitMQ and S3 objects that an inventory and its files declare."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from typing import Any
 from ..module_utils._elasticsearch import plan
 from ..module_utils._host.run import Failed
 from ..module_utils._rabbitmq import export, model
+from ..plugin_utils._object_store import declarations
 from ..plugin_utils._secrets.users import LOGIN_KEYS
 from ..plugin_utils._site.filter_errors import filter_errors
 
@@ -118,4 +119,8 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
-        return {"elasticsearch_objects": elasticsearch_objects, "rabbitmq_problem": rabbitmq_problem}
+        return {
+            "elasticsearch_objects": elasticsearch_objects,
+            "object_store_problems": declarations.find_problems,
+            "rabbitmq_problem": rabbitmq_problem,
+        }

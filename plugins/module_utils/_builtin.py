@@ -29,6 +29,8 @@ def _find(name: str) -> Hooks:
         from ._etcd.hooks import HOOKS
     elif service == "kubernetes":
         from ._kubernetes.hooks import HOOKS
+    elif name == "object_store":
+        from ._object_store.hooks import HOOKS
     elif service in ("postgresql", "patroni"):
         from ._postgresql.hooks import HOOKS
     elif service == "prometheus":

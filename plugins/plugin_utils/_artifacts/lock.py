@@ -339,9 +339,10 @@ def _resolve(name: str, entry: Mapping[str, Any], chosen: Chooser | None) -> dic
 
 def _refuse_version(name: str, entry: Mapping[str, Any], version: str) -> tuple[str, str] | None:
     """Return the reason and the fix if a site cannot choose this version."""
-    if not re.fullmatch(r"[0-9]+\.[0-9]+\.[0-9]+", version):
-        return "is not an exact version", f"use three numbers, such as {entry['version']}"
-    if "minimum" in entry and parse(version) < parse(entry["minimum"]):
+    dots, count = (1, "two") if entry["version"].count(".") == 1 else (2, "three")
+    if not re.fullmatch(r"[0-9]+" + r"\.[0-9]+" * dots, version):
+        return "is not an exact version", f"use {count} numbers, such as {entry['version']}"
+    if "minimum" in entry and parse(f"{version}.0") < parse(f"{entry['minimum']}.0"):
         return "is too old", f"use {entry['minimum']} or newer"
     if "release" not in entry:
         return "cannot be downloaded", f"set artifacts.{name}.release in the lock file"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 import shutil
 import tarfile
@@ -61,7 +62,22 @@ def parse_checksum(text: str, name: str) -> str:
 
 def published_checksum(download: Download) -> str:
     """Return the SHA-256 that upstream publishes for a download. Raises Failed."""
-    return parse_checksum(web.read(download.checksum).decode("utf-8", "replace"), file_name(download.url))
+    text = web.read(download.checksum).decode("utf-8", "replace")
+    if download.checksum.endswith(".md5"):
+        return _sha256_from_md5(download, text)
+    return parse_checksum(text, file_name(download.url))
+
+
+def _sha256_from_md5(download: Download, text: str) -> str:
+    """Compute the SHA-256 of a download for which upstream publishes only an MD5, and verify that. Raises Failed."""
+    md5, sha256 = hashlib.md5(usedforsecurity=False), hashlib.sha256()
+    with web.get(download.url) as response:
+        while block := response.read(1 << 20):
+            md5.update(block)
+            sha256.update(block)
+    if text.lower().split()[:1] != [md5.hexdigest()]:
+        raise Failed(f"{download.url} has the MD5 checksum {md5.hexdigest()}, which is not that in {download.checksum}")
+    return sha256.hexdigest()
 
 
 def fetch(artifact: Artifact, architecture: str, work: Path, output: Path) -> None:

@@ -33,7 +33,7 @@ types:
   elasticsearch_rotation_drain: {type: duration, unit: s}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/elasticsearch/]}
-connects: {etcd: client}
+connects: {etcd: client, object_store: s3}
 packages: [elasticsearch]
 data: [/var/lib/elasticsearch/node.lock, /var/lib/elasticsearch/nodes/0/node.lock]
 logs:

@@ -25,6 +25,7 @@ loki_repository:
 # Storage
 # -------
 # Log storage, in the format of Loki's `common.storage`: {filesystem: {...}} for a directory that all members share, or {s3: {...}}.
+# {object_store: BUCKET} selects a bucket of the site's object store.
 loki_storage: {}
 
 # Retention by tier, in days or with a unit such as 12w: `short` for debug logs, `audit` for logins and sudo, `long` for all other logs. An

@@ -3,7 +3,7 @@
 title: Loki
 tier: data
 kind: replicated
-after: [base]
+after: [base, object_store]
 ports:
   http: {number: 3100}
   grpc: {number: 9095, closed: true}
@@ -14,6 +14,8 @@ flows:
   - {from: loki, to: gossip}
 certificates:
   loki: {owner: loki, usage: [server, client], names: [loki], ports: [http, grpc, gossip]}
+connects: {object_store: s3}
+reads: [object_store/loki]
 metrics: {port: http}
 probe: {port: http, path: /ready}
 types:

@@ -37,7 +37,17 @@ __loki_client_tls:
   tls_key_path: "{{ __loki_pki }}/loki.key"
   tls_ca_path: "{{ __loki_pki }}/ca.crt"
 
-__loki_store: "{{ loki_storage | first }}"
+__loki_storage: "{{ {'s3': __loki_object_store} if 'object_store' in loki_storage else loki_storage }}"
+__loki_store: "{{ __loki_storage | first }}"
+__loki_s3_key: "{{ lookup('holdfast.platform.credentials', [{'secret': 'object_store/loki'}]) | first }}"
+__loki_object_store:
+  endpoint: "s3.{{ site_domain | default('internal') }}:{{ lookup('holdfast.platform.port', 'object_store', 's3') }}"
+  region: us-east-1
+  s3forcepathstyle: true
+  bucketnames: "{{ loki_storage.object_store }}"
+  access_key_id: "{{ __loki_s3_key.user }}"
+  secret_access_key: "{{ __loki_s3_key.password }}"
+  http_config: {ca_file: "{{ __loki_pki }}/ca.crt"}
 __loki_configuration:
   auth_enabled: false
   server:
@@ -54,7 +64,7 @@ __loki_configuration:
     path_prefix: /var/lib/loki
     instance_addr: "{{ __loki_self.address }}"
     replication_factor: "{{ [3, loki_members | length] | min }}"
-    storage: "{{ loki_storage }}"
+    storage: "{{ __loki_storage }}"
     ring:
       kvstore: {store: memberlist}
       instance_id: "{{ __loki_self.name }}"

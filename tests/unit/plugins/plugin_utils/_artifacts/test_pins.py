@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -215,3 +216,16 @@ def test_artifact_without_a_release_cannot_be_pinned(tmp_path: Path) -> None:
     (file := tmp_path / "own.yml").write_text(Vendor("127.0.0.1").lock() + "pins: {homemade: }", encoding="utf-8")
     with pytest.raises(InvalidError, match=r"pins\.homemade: the artifact has no release to pin"):
         lock.load(file)
+
+
+def test_release_with_only_an_md5_is_verified_and_pinned_by_its_sha256(site: Site, vendor: Vendor) -> None:
+    published = vendor.publish("1.0.0")
+    site.edit("/sums", "/demo.tgz.md5")
+    vendor.files["/v1.0.0/amd64/demo.tgz.md5"] = b"0" * 32
+    with pytest.raises(Failed, match=r"demo\.tgz has the MD5 checksum \w+, which is not that in https.*\.md5"):
+        site.fill()
+    md5 = hashlib.md5(vendor.files["/v1.0.0/amd64/demo.tgz"], usedforsecurity=False).hexdigest()
+    vendor.files["/v1.0.0/amd64/demo.tgz.md5"] = f"{md5}\n".encode()
+    site.fill()
+    assert site.deploy() == ["demo"]
+    assert site.pin(["amd64"]) == {origin: pin for origin, pin in published.items() if "arm64" not in origin}

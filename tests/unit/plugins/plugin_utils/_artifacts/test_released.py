@@ -58,5 +58,6 @@ def test_mirror_keys_are_unchanged(name: str, source: str, keys: str) -> None:
 
 @pytest.mark.parametrize("version", ["", "2.13.0", "2.14.1"])
 def test_copy_follows_the_version_variables_and_release_tags(released: Path, version: str) -> None:
-    own, shipped = (lock.load(file, chosen=lambda *_: version) for file in (released, None))
+    chosen = {"consul": version, "jaeger": version}
+    own, shipped = (lock.load(file, chosen=lambda name, _: chosen.get(name, "")) for file in (released, None))
     assert own.select(["consul", "jaeger", "pause"]) == shipped.select(["consul", "jaeger", "pause"])

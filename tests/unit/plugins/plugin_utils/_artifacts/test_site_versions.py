@@ -26,6 +26,17 @@ def test_version_is_downloaded_from_its_own_release(version: str, tag: str) -> N
     assert (download.url, download.checksum) == (f"{base}-linux-arm64.tar.gz", f"{base}.sha256sum.txt")
 
 
+def test_seaweedfs_has_versions_of_two_numbers() -> None:
+    def urls(version: str) -> list[str]:
+        loaded = lock.load(chosen=lambda name, _: version if name == "seaweedfs" else "")
+        return loaded.artifacts["seaweedfs"].urls("arm64")
+
+    assert urls("4.100") == ["https://github.com/seaweedfs/seaweedfs/releases/download/4.100/linux_arm64.tar.gz"]
+    for version, reason in (("4.6", "is too old"), ("4.60.0", "use two numbers")):
+        with pytest.raises(InvalidError, match=f"object_store_version .*{reason}"):
+            urls(version)
+
+
 def test_only_the_locked_version_has_a_build_recipe() -> None:
     assert jaeger(jaeger("").version) == lock.load().artifacts["jaeger"]
     assert jaeger("2.99.0").sources() == ["release"]
