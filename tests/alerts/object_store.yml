@@ -40,8 +40,8 @@ tests:
     input_series:
       - {series: 'SeaweedFS_master_is_leader{job="object_store/master", host="a1"}', values: 1x40}
       - {series: 'SeaweedFS_master_is_leader{job="object_store/master", host="b1"}', values: 0x40}
-      - {series: 'SeaweedFS_master_under_replicated_volumes{job="object_store/master", host="a1"}', values: 0x20 2x19}
-      - {series: 'SeaweedFS_master_under_replicated_volumes{job="object_store/master", host="b1"}', values: 5x40}
+      - {series: 'SeaweedFS_master_replica_placement_mismatch{job="object_store/master", host="a1"}', values: 0x20 2x19}
+      - {series: 'SeaweedFS_master_replica_placement_mismatch{job="object_store/master", host="b1"}', values: 5x40}
       - {series: 'SeaweedFS_volumeServer_volumes{job="object_store/volume", host="a1", zone="a", type="volume"}', values: 50x20 95x19}
       - {series: 'SeaweedFS_volumeServer_max_volumes{job="object_store/volume", host="a1", zone="a"}', values: 100x40}
     alert_rule_test:

@@ -68,14 +68,24 @@ def test_no_key_deletes_a_locked_version(store: Store, shop: Any) -> None:
     assert shop.get_object(**version)["Body"].read() == b"final"
 
 
+def varint(number: int) -> str:
+    """Return a number in the encoding of Protocol Buffers, as hexadecimal digits."""
+    return f"{number:02x}" if number < 128 else f"{number & 127 | 128:02x}{varint(number >> 7)}"
+
+
 def test_the_lifecycle_job_deletes_only_expired_objects(store: Store, shop: Any) -> None:
-    for _ in range(2):  # the second pass finds the cursors of the first
-        for key in ("legacy/old", "tmp/new", "kept"):
-            shop.put_object(Bucket="uploads", Key=key, Body=b"x")
-        store.lab.run(store.leader(), "systemctl start holdfast-object-store-lifecycle")
-        assert error_code(shop.get_object, Bucket="uploads", Key="legacy/old") == "NoSuchKey"
-        for key in ("tmp/new", "kept"):
-            assert shop.get_object(Bucket="uploads", Key=key)["Body"].read() == b"x"
+    for key in ("legacy/dated", "tmp/aged", "tmp/new", "kept"):
+        shop.put_object(Bucket="uploads", Key=key, Body=b"x")
+    written = int(shop.head_object(Bucket="uploads", Key="tmp/aged")["LastModified"].timestamp())
+    aged = f"decode(replace(encode(meta, 'hex'), '{varint(written)}', '{varint(written - 10 * 86400)}'), 'hex')"
+    for member in MEMBERS:  # only PostgreSQL's leader accepts the write
+        update = f"UPDATE uploads SET meta = {aged} WHERE name = 'aged'"  # noqa: S608 - only numbers are inserted
+        store.lab.run(member, "cd /; runuser -u postgres -- psql object_store", update, check=False)
+    store.lab.run(store.leader(), "systemctl start holdfast-object-store-lifecycle", timeout=180)
+    for key in ("legacy/dated", "tmp/aged"):
+        assert error_code(shop.get_object, Bucket="uploads", Key=key) == "NoSuchKey"
+    for key in ("tmp/new", "kept"):
+        assert shop.get_object(Bucket="uploads", Key=key)["Body"].read() == b"x"
 
 
 def test_applications_reach_only_the_s3_port_and_need_a_key(store: Store) -> None:

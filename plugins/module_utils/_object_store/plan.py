@@ -44,7 +44,7 @@ def _unwrap(value: Any) -> Any:
         return policy_body(value)
     if isinstance(value, list):
         return [_unwrap(item) for item in value] if len(value) != 1 else _unwrap(value[0])
-    return str(value).lower() if isinstance(value, bool) else str(value)
+    return value
 
 
 def desired_objects(buckets: Mapping[str, Mapping[str, Any]]) -> dict[Key, Any]:

@@ -9,7 +9,7 @@ from .._host.run import Failed
 from .._host.wait import until
 from . import cluster, shell
 
-#: Seconds for the leader to notice that a volume server is gone, or that a new replica exists.
+#: Seconds for the leader to notice that a volume server is gone.
 SETTLE_TIMEOUT = 90
 
 
@@ -43,7 +43,8 @@ def remove(access: cluster.Access, name: str, timeout: float, *, check: bool) ->
     if until(lambda: [volume] if volume in cluster.read(others).strangers else [], SETTLE_TIMEOUT, 1):
         raise Failed(f"the leader still lists the volume server {volume}; check that {name} is off, and rerun")
     if _unreplicated(view):
-        shell.execute(others, "lock", "volume.fix.replication -apply", "unlock", timeout=timeout)
-    if problems := _unreplicated(cluster.read(others)):
-        raise Failed(f"{'; '.join(problems)}; check the free disk space of the remaining members, and rerun")
+        # The command also succeeds if it could not copy a volume.
+        output = shell.execute(others, "lock", "volume.fix.replication -apply", "unlock", timeout=timeout)
+        if problems := _unreplicated(cluster.read(others)):
+            raise Failed(f"{'; '.join(problems)}; fix the cause and rerun: {output[-1000:]}")
     return steps

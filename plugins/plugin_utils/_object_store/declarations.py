@@ -36,6 +36,12 @@ def _buckets(declared: Mapping[str, Any]) -> Iterator[Problem]:
         key = f"object_store_buckets.{name}"
         if "object_lock" in bucket and bucket.get("versioning") == "Suspended":
             yield Problem(FILE, f"{key}.versioning", "Suspended", "object lock needs versioning", "use Enabled")
+        for number, statement in enumerate(bucket.get("policy", {}).get("Statement", ())):
+            arn, resources = f"arn:aws:s3:::{name}", statement["Resource"]
+            for resource in [resources] if isinstance(resources, str) else resources:
+                if not f"{resource}/".startswith(f"{arn}/"):
+                    where = f"{key}.policy.Statement[{number}].Resource"
+                    yield Problem(FILE, where, resource, "is not in this bucket", f"use {arn} or {arn}/*")
         identifiers = [rule["ID"] for rule in bucket.get("lifecycle", ())]
         if len(set(identifiers)) < len(identifiers):
             yield Problem(FILE, f"{key}.lifecycle", None, "two rules have the same ID", "rename one of them")

@@ -25,7 +25,7 @@ groups:
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#objectstoreerrorratehigh
 
       - alert: ObjectStoreReplicasMissing
-        expr: sum(SeaweedFS_master_under_replicated_volumes and on (job, host) SeaweedFS_master_is_leader == 1) > 0
+        expr: sum(SeaweedFS_master_replica_placement_mismatch and on (job, host) SeaweedFS_master_is_leader == 1) > 0
         for: 15m
         labels: {severity: warning, service: object_store}
         annotations:
@@ -47,8 +47,8 @@ groups:
         expr: >-
           up{job="object_store/volume"} == 1 unless on (job, host) SeaweedFS_volumeServer_max_volumes
           or (up{job="object_store/master"} == 1 and on (job, host) SeaweedFS_master_is_leader == 1 and on () SeaweedFS_volumeServer_volumes > 0)
-          unless on (job, host) SeaweedFS_master_under_replicated_volumes
-          or up{job="object_store/volume"} == 1 and on () SeaweedFS_master_under_replicated_volumes unless on () SeaweedFS_volumeServer_volumes
+          unless on (job, host) SeaweedFS_master_replica_placement_mismatch
+          or up{job="object_store/volume"} == 1 and on () SeaweedFS_master_replica_placement_mismatch unless on () SeaweedFS_volumeServer_volumes
           or up{job="object_store/filer"} == 1 and on (job, host) SeaweedFS_s3_request_seconds_count unless on (job, host) SeaweedFS_s3_request_total
         for: 15m
         labels: {severity: warning, service: object_store}

@@ -26,5 +26,5 @@ panels:
   - title: Volumes with a missing replica
     description: As reported by the leader. Above 0, one more failure can lose objects.
     unit: count
-    query: sum by (host) (SeaweedFS_master_under_replicated_volumes{zone=~"$zone"} and on (job, host) SeaweedFS_master_is_leader == 1)
+    query: sum by (host) (SeaweedFS_master_replica_placement_mismatch{zone=~"$zone"} and on (job, host) SeaweedFS_master_is_leader == 1)
     site: true

@@ -39,6 +39,8 @@ def test_members_must_survive_the_loss_of_a_zone(zones: str) -> None:
         ("buckets", {"logs": {"lifecycle": [RULE, RULE]}}, "logs.lifecycle: two rules have the same ID"),
         ("buckets", {"logs": {"lifecycle": [{**RULE, "Prefix": "a/"}]}}, 'lifecycle[0].Prefix ("a/"): unknown key'),
         ("buckets", {"logs": {"policy": POLICY}}, "logs.policy.Statement[0].Principal: missing"),
+        ("buckets", {"logs": LAB["object_store_buckets"]["invoices"]}, "is not in this bucket; use arn:aws:s3:::logs"),
+        ("policies", {"shop": {**POLICY, "Statement": [{"Condition": {"Bool": {"a": False}}}]}}, "quote the value"),
         ("policies", {"shop": {**POLICY, "Statement": [{"Effect": "allow"}]}}, "did you mean 'Allow'?"),
         ("users", {"holdfast": {"secret": "a/b"}}, "holdfast: this name is reserved"),
         ("users", {"shop_a": {"secret": "a/b"}}, "shop_a: not a valid name"),
