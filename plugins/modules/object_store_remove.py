@@ -15,7 +15,7 @@ extends_documentation_fragment:
   - holdfast.platform.internal
   - holdfast.platform.object_store
 description:
-  - Takes the member's master out of the quorum, and copies its volumes from their other replicas to the remaining
+  - Takes the member's master out of the quorum, and creates new replicas of its volumes on the remaining
     members. Fails if the member is running, or if another member is not.
 attributes:
   check_mode:

@@ -128,10 +128,11 @@ def read(access: Access) -> View:
     """Query all servers in parallel. A failed request becomes part of the view."""
     targets = [(member, server) for member in access.members for server in SERVERS]
     with ThreadPoolExecutor(len(targets)) as pool:
-        responses = dict(zip(targets, pool.map(lambda one: _try(access, *one, _STATUS_PATHS[one[1]]), targets)))
+        futures = {target: pool.submit(_try, access, *target, _STATUS_PATHS[target[1]]) for target in targets}
+    responses = {target: future.result() for target, future in futures.items()}
     up = {target: response for target, response in responses.items() if not isinstance(response, Failed)}
     leader = next((name for name in access.members if up.get((name, "master"), {}).get("IsLeader")), "")
-    topology = _try(access, leader, "master", "/dir/status") if leader else Failed()
+    topology: Any = _try(access, leader, "master", "/dir/status") if leader else Failed()
     if isinstance(topology, Failed):
         leader = ""
     registered = _volume_servers(topology) if leader else set()
