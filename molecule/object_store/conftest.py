@@ -36,7 +36,7 @@ Credential = tuple[str, str]
 
 def runbook(heading: str) -> list[list[str]]:
     """Return the arguments of the `holdfast` commands in the console blocks of a section of the manual."""
-    section = MANUAL.read_text(encoding="utf-8").split(f"# {heading}\n")[1].split("\n#")[0]
+    section = MANUAL.read_text(encoding="utf-8").split(f"# {heading}\n")[1].split("\n## ")[0]
     commands = [shlex.split(line, comments=True) for line in re.findall(r"^\$ holdfast (.+)", section, re.MULTILINE)]
     assert commands, heading
     return commands

@@ -14,7 +14,7 @@ def test_no_request_fails_while_access_keys_are_rotated(store: Store) -> None:
     old, admin, processes = store.client(store.shop()), store.admin(), store.processes()
     (rotate,) = runbook("Key rotation")
     with store.writing(MEMBERS, store.shop) as ledger:
-        store.holdfast(*rotate)
+        store.holdfast(*rotate, "--yes")
     print(f"{len(ledger.acknowledged)} writes acknowledged, {len(ledger.errors)} failed")
     assert ledger.errors == []
     assert len(ledger.acknowledged) > 30
@@ -27,7 +27,7 @@ def test_no_request_fails_while_access_keys_are_rotated(store: Store) -> None:
 @pytest.mark.full
 def test_no_object_is_lost_while_the_internal_passwords_are_rotated(store: Store) -> None:
     with store.writing(MEMBERS, store.shop) as ledger:
-        store.holdfast("rotate", "object_store/database,object_store/etcd")
+        store.holdfast("rotate", "object_store/database,object_store/etcd", "--yes")
     print(f"{len(ledger.acknowledged)} writes acknowledged, longest gap {ledger.longest_gap():.0f} s")
     store.assert_intact(ledger, MEMBERS[1])
     store.holdfast("verify", "object_store")

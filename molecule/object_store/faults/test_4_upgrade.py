@@ -50,7 +50,7 @@ def newer(tmp_path: Path) -> Iterator[tuple[str, ...]]:
 
 
 def test_a_downgrade_is_refused(store: Store, tmp_path: Path) -> None:
-    refused = store.holdfast.run("upgrade", "object_store", "-e", f"mirror_lock={lock_file('4.44', tmp_path)}")
+    refused = store.holdfast.run("upgrade", "object_store", "--yes", "-e", f"mirror_lock={lock_file('4.44', tmp_path)}")
     assert refused.returncode
     assert "cannot be downgraded to 4.44" in " ".join((refused.stdout + refused.stderr).split())
 
@@ -60,7 +60,7 @@ def test_a_rolling_upgrade_loses_no_object(store: Store, newer: tuple[str, ...])
     upgrade, verify = (command for command in runbook("Upgrades") if command[0] != "mirror")
     key = store.shop()
     with store.writing(MEMBERS, lambda: key) as ledger:
-        store.holdfast(*upgrade, *newer)
+        store.holdfast(*upgrade, "--yes", *newer)
     print(
         f"{len(ledger.acknowledged)} writes acknowledged, {len(ledger.errors)} failed, gap {ledger.longest_gap():.0f} s"
     )

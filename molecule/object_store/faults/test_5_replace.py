@@ -46,7 +46,7 @@ def test_the_repair_job_replaces_the_replicas_of_an_empty_disk(store: Store, led
     store.lab.run("data-c1", "systemctl stop 'seaweedfs-*'; rm -r /var/lib/seaweedfs/*")
     deploy, verify = runbook("Replacing a disk")
     store.holdfast(*deploy)
-    assert "only available replica" in " ".join(store.holdfast(*verify, code=1).split())
+    assert "only available replica" in " ".join(store.holdfast(*verify, code=2).split())
     store.lab.run(store.leader(), "systemctl start holdfast-object-store-repair", timeout=300)
     store.holdfast(*verify)
     store.assert_intact(ledger, "data-c1")
@@ -55,7 +55,7 @@ def test_the_repair_job_replaces_the_replicas_of_an_empty_disk(store: Store, led
 def test_a_dead_member_is_replaced(store: Store, ledger: Ledger, tmp_path: Path) -> None:
     remove, deploy, verify = runbook("Replacing a member")
     store.lab.stop(OLD)
-    store.holdfast(*remove)
+    store.holdfast(*remove, "--yes")
     edited = Holdfast(replace(store.lab, site=str(edited_inventory(store, tmp_path / store.lab.site))))
     edited(*deploy)
     edited(*verify)
