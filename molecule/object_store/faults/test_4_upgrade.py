@@ -17,7 +17,7 @@ import yaml
 from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, lock, mirror
 from molecule.object_store.conftest import MEMBERS, Store, runbook
-from tests.runs import assert_unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 
 pytestmark = pytest.mark.full
 (LOCKED,) = lock.load().select(["seaweedfs"])
@@ -56,6 +56,7 @@ def test_a_downgrade_is_refused(store: Store, tmp_path: Path) -> None:
 
 
 def test_a_rolling_upgrade_loses_no_object(store: Store, newer: tuple[str, ...]) -> None:
+    assert_succeeded(store.deploy())  # a refused restart may be pending
     assert_unchanged(store.deploy(*newer))
     upgrade, verify = (command for command in runbook("Upgrades") if command[0] != "mirror")
     key = store.shop()

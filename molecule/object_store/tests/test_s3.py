@@ -7,11 +7,14 @@ from __future__ import annotations
 
 import io
 import os
+import re
 from typing import Any
 
 import pytest
 
 from molecule.object_store.conftest import CURL, MEMBERS, PKI, Store, error_code, runbook
+from tests.lab.running import ROOT
+from tests.waiting import eventually
 
 INTERNAL_PORTS = (9333, 9340, 9350, 18333, 19333, 19340, 19350, 9324, 9325, 9326)
 
@@ -122,3 +125,17 @@ def test_the_manual_shows_how_to_connect(store: Store) -> None:
     assert "s3.objects.internal" in output
     assert store.shop()[0] in output
     assert store.shop()[1] not in output
+
+
+def test_the_leader_exports_every_metric_that_alerts_and_panels_use(store: Store) -> None:
+    files = (ROOT / "roles/object_store/meta" / name for name in ("alerts.yml", "dashboard.yml"))
+    used = {name for file in files for name in re.findall(r"SeaweedFS_\w+", file.read_text(encoding="utf-8"))}
+    leader = store.leader()
+    store.client(store.shop(), leader).put_object(Bucket="uploads", Key="counted", Body=b"x")
+    scrape = f"curl -sS 'http://{store.lab.address(leader)}:[9324-9326]/metrics'"
+
+    def exported() -> bool:
+        assert not used - set(re.findall(r"^SeaweedFS_\w+", store.lab.run(leader, scrape), re.MULTILINE))
+        return bool(used)
+
+    eventually(exported, 30, "all metrics are exported")
