@@ -67,6 +67,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._cluster.s3 import Credentials
 from ..module_utils._host.wait import until
 from ..module_utils._object_store import cluster, health, s3
 
@@ -77,7 +78,7 @@ GRACE_PERIOD = 15
 def check(params: dict[str, Any]) -> list[str]:
     """Check the cluster once."""
     access = cluster.Access(params["members"], params["ports"], params)
-    view, key = cluster.read(access), s3.Key(params["access_key"], params["secret_key"])
+    view, key = cluster.read(access), Credentials(params["access_key"], params["secret_key"])
     gateways = (problem for name in view.working() for problem in health.check_gateway(access, name, key))
     return [*health.find_problems(view, params["upgrade_to"]), *dict.fromkeys(gateways)]
 

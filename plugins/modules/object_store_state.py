@@ -81,6 +81,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._cluster import check_mode
+from ..module_utils._cluster.s3 import Credentials
 from ..module_utils._host.run import Failed
 from ..module_utils._object_store import buckets, cluster, durability, plan, s3
 
@@ -100,7 +101,7 @@ def reconcile(module: AnsibleModule) -> dict[str, Any]:
         return {**buckets.summary(plan.changes(params["buckets"], {})), "changed": True}
     working = cluster.wait_for_members(access, params["timeout"])
     flushed = durability.ensure(access, working[0], check=check)
-    key = s3.Key(params["access_key"], params["secret_key"])
+    key = Credentials(params["access_key"], params["secret_key"])
     with closing(s3.Client([access.url(name, "s3") for name in working], access.ca, key)) as client:
         result = buckets.summary(buckets.reconcile(client, params["buckets"], check=check))
     for name in result["kept"]:

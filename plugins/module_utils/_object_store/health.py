@@ -9,6 +9,7 @@ from contextlib import closing
 from http import HTTPStatus
 
 from .._cluster import rest
+from .._cluster.s3 import Credentials, S3Error
 from .._host.run import Failed
 from .._host.version import parse
 from . import cluster, durability, s3
@@ -39,7 +40,7 @@ def find_problems(view: cluster.View, upgrade_to: str = "") -> list[str]:
     return problems
 
 
-def check_gateway(access: cluster.Access, name: str, key: s3.Key) -> list[str]:
+def check_gateway(access: cluster.Access, name: str, key: Credentials) -> list[str]:
     """Return the problems of a member's gateway: it must list the buckets for the key, and for nobody else."""
     url = access.url(name, "s3")
     try:
@@ -55,7 +56,7 @@ def check_gateway(access: cluster.Access, name: str, key: s3.Key) -> list[str]:
 def _lists(client: s3.Client) -> bool:
     try:
         return bool(client.buckets())
-    except s3.S3Error as error:
+    except S3Error as error:
         if error.status != HTTPStatus.FORBIDDEN:
             raise
         return False

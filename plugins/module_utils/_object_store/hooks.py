@@ -11,6 +11,7 @@ from typing import Any
 
 from .._cluster import rest
 from .._cluster.hooks import Hooks
+from .._cluster.s3 import Credentials, S3Error
 from .._host.login import Login, Refused
 from .._host.run import Failed
 from .._status.report import Report
@@ -35,9 +36,9 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
 def check_key(login: Login, host: str, user: str, password: str) -> None:
     """Check that a gateway accepts an access key. The key does not need any permission."""
     try:
-        with closing(s3.Client([login.url(host)], login.ca, s3.Key(user, password))) as client:
+        with closing(s3.Client([login.url(host)], login.ca, Credentials(user, password))) as client:
             client.request("GET", "/")
-    except s3.S3Error as error:
+    except S3Error as error:
         if error.code != "AccessDenied":
             raise (Refused if error.code in _REJECTED else Failed)(str(error)) from error
     except rest.UnavailableError as error:

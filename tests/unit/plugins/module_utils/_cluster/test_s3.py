@@ -5,7 +5,12 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 import pytest
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
+from botocore.credentials import Credentials
 
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import s3
 
@@ -34,3 +39,23 @@ def test_signature(request_: s3.Request, signature: str) -> None:
 
 def test_keys_stay_text() -> None:
     assert s3.Request("GET", "/b/a b+c?d", {"prefix": "x/&y"}).encoded == ("/b/a%20b%2Bc%3Fd", "prefix=x%2F%26y")
+
+
+@pytest.mark.parametrize(
+    "own",
+    [
+        s3.Request("GET", "/"),
+        s3.Request("PUT", "/up.loads/a b+c"),
+        s3.Request("PUT", "/b", {"object-lock": ""}, body=b"<a/>"),
+    ],
+)
+def test_signature_equals_that_of_botocore(own: s3.Request) -> None:
+    request = AWSRequest(own.method, "https://10.0.1.11:8333{}?{}".format(*own.encoded), data=own.body)
+    S3SigV4Auth(Credentials("shop_a", "se/same+"), "s3", "us-east-1").add_auth(request)
+    now = datetime.strptime(request.headers["X-Amz-Date"], "%Y%m%dT%H%M%S%z").timestamp()
+    headers = s3.sign(s3.Credentials("shop_a", "se/same+"), "10.0.1.11:8333", own, now)
+    assert headers["authorization"] == request.headers["Authorization"]
+
+
+def test_credentials_do_not_show_their_secret() -> None:
+    assert "sesame" not in repr(s3.Credentials("shop", "sesame"))
