@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any
@@ -17,6 +18,8 @@ from .._reconcile.plan import Change, Plan, diff
 from . import documents, plan, s3
 
 TAG_PREFIX = "holdfast:"
+#: Seconds to wait for a write to become visible. A gateway's cache can briefly return a bucket's previous settings.
+CACHE_DELAY = 3
 #: By kind, the subresource of a bucket and the root element of its document.
 _DOCUMENTS = {
     "versioning": ("versioning", "VersioningConfiguration"),
@@ -91,13 +94,22 @@ class Buckets:
 def reconcile(client: s3.Client, declared: Mapping[str, Mapping[str, Any]], *, check: bool) -> Plan[plan.Key]:
     """Make the buckets match their declarations, read them back, and return the plan. Raises Failed."""
     kinds = Buckets(client, declared).kinds()
+    grace_period = 0
+
+    def read() -> Plan[plan.Key]:
+        deadline = time.monotonic() + grace_period
+        while (pending := plan.changes(declared, run.read(kinds))).due and time.monotonic() < deadline:
+            time.sleep(0.5)
+        return pending
+
+    def send(pending: Plan[plan.Key]) -> None:
+        nonlocal grace_period
+        grace_period = CACHE_DELAY
+        run.apply(kinds, pending.changes, _ERRORS)
+
     try:
-        return run.converge(
-            lambda: plan.changes(declared, run.read(kinds)),
-            lambda pending: run.apply(kinds, pending.changes, _ERRORS),
-            check=check,
-            lost=rest.ResponseLostError,
-        )[0]
+        # Not strict: a marker that was merged into outdated tags has to be written again.
+        return run.converge(read, send, check=check, lost=rest.ResponseLostError, strict=False)[0]
     except (*_ERRORS, ValueError) as error:
         raise Failed(f"object_store_buckets: {error}") from error
 
