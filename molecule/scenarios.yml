@@ -23,7 +23,7 @@ scenarios:
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
-  object_store: {mirror: [seaweedfs]}
+  object_store: {minutes: 13, mirror: [seaweedfs]}
   operations: {minutes: 11, mirror: *full}
   operations_maintenance: {minutes: 16, mirror: *full}
   postgresql: {minutes: 15}
@@ -42,7 +42,7 @@ scenarios:
   smoke: {minutes: 12}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
-  total_loss: {minutes: 33, command: micromamba}
+  total_loss: {minutes: 36, command: micromamba}
 
 # Aliases accepted by SCENARIO=.
 aliases:
