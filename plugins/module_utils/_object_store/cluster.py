@@ -90,7 +90,7 @@ class View:
     leader: str = ""
     strangers: tuple[str, ...] = ()
 
-    def problems(self, name: str, servers: Iterable[str] = SERVERS) -> list[str]:
+    def problems(self, name: str, servers: Iterable[str] = tuple(SERVERS)) -> list[str]:
         """Describe the servers of a member that are not working, among those given."""
         errors = self.members[name].errors
         return [f"the {SERVERS[server]} on {name} {errors[server]}" for server in servers if server in errors]
