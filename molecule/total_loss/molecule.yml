@@ -5,4 +5,4 @@ scenario:
   test_sequence: [create, prepare, converge, side_effect ../shared/unchanged.yml, side_effect, destroy]
 ansible:
   playbooks:
-    prepare: prepare.yml
+    prepare: ../shared/fresh_with_bucket.yml

@@ -1,6 +1,6 @@
 ---
 - name: Prepare fresh hosts
-  ansible.builtin.import_playbook: ../shared/fresh.yml
+  ansible.builtin.import_playbook: fresh.yml
 
 - name: Add the off-site bucket
   hosts: localhost
