@@ -189,6 +189,14 @@ restore: venv ## restore SERVICE=postgresql TO='2026-11-21 14:03:00+00:00', or t
 backup-rollback: venv ## return the off-site bucket to its state at TO='2026-11-21 14:00:00+00:00', after backups were deleted
 	@$(holdfast) backup rollback $(call option,to,$(TO)) -- $(ARGS)
 
+.PHONY: failover
+failover: venv ## make the standby site TO=south the active one; PLANNED=1 loses no write, FENCED=1 if the other site is off
+	@$(raw) failover $(call option,to,$(TO)) $(if $(PLANNED),--planned) $(if $(FENCED),--fenced) -- $(ARGS)
+
+.PHONY: refresh
+refresh: venv ## on a standby site, restore the active site's latest backups; SERVICE= selects one
+	@$(holdfast) refresh $(service) -- $(ARGS)
+
 # In a lab, the spare host is recreated first. Elsewhere, the hosts of the pool `spare` are used as they are.
 .PHONY: drill
 drill: venv ## test-restore the latest backup of SERVICE=postgresql, or ALL=1, verify it and clean up

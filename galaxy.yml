@@ -43,7 +43,9 @@ build_ignore:
   - inventories/*/secrets
   - inventories/full
   - inventories/lab
+  - inventories/north
   - inventories/shared_hosts
+  - inventories/south
   - molecule
   - pyproject.toml
   - tests

@@ -13,6 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils._backup import restic
+from ..module_utils._backup.bucket import restic_repository
 
 SCRIPT = Path(restic.__file__)
 REQUIRED_KEYS = frozenset({"service", "after", "produce", "repositories", "passphrase", "ssh_key"})
@@ -99,9 +100,9 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
     }
     ca = {}
     for bucket in (repository for repository in repositories if "bucket" in repository):
-        path = Path(bucket["path"], spec["directory"])
-        settings["repositories"][bucket["name"]] = f"s3:{bucket['endpoint']}/{bucket['bucket']}{path}"
-        settings["s3"] = _s3_settings(bucket, f"{config_dir}/offsite-ca.crt")
+        path = str(Path(bucket["path"], spec["directory"]))
+        url, settings["s3"] = restic_repository(bucket, path, f"{config_dir}/offsite-ca.crt")
+        settings["repositories"][bucket["name"]] = url
         ca = {"offsite-ca.crt": bucket["ca"]} if bucket["ca"] else {}
     hosts = [line for repository in stores for line in repository["known_hosts"]]
     ssh_config = "".join(_HOST.format(**repository) for repository in stores) + _ALL.format(**names)
@@ -117,16 +118,6 @@ def backup_files(spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
         **{f"{config_dir}/{name}": _file(text, mode="0600") for name, text in private.items()},
         f"{script_dir}/backup": _file(f"#!/usr/bin/python3\n{SCRIPT.read_text(encoding='utf-8')}", mode="0755"),
         **_systemd_units({**names, "program": f"{script_dir}/backup {config_dir}/settings.json"}),
-    }
-
-
-def _s3_settings(bucket: Mapping[str, Any], ca_file: str) -> dict[str, Any]:
-    """Return restic's options and environment for a bucket."""
-    lookup = "dns" if bucket["addressing"] == "virtual" else "path"
-    options = [f"--option=s3.region={bucket['region']}", f"--option=s3.bucket-lookup={lookup}"]
-    return {
-        "options": [*options, *([f"--cacert={ca_file}"] if bucket["ca"] else [])],
-        "environment": {"AWS_ACCESS_KEY_ID": bucket["access_key"], "AWS_SECRET_ACCESS_KEY": bucket["secret_key"]},
     }
 
 

@@ -43,6 +43,14 @@ options:
     description: Whether the site needs backups. If so, a site without a C(backup_store) causes a warning.
     type: bool
     default: true
+  standby:
+    version_added: 0.3.0
+    description: The inventory directory of this site's standby, relative to the parent of this site's directory.
+    type: str
+  standby_of:
+    version_added: 0.3.0
+    description: In a standby, the inventory directory of its primary site. Both sites then get C(site_peer).
+    type: str
   lab:
     description: Whether this is a lab. Its hosts may be generated.
     type: bool
@@ -103,6 +111,7 @@ ports: {postgresql: {server: 10000}}
 import contextlib
 import os
 import re
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -117,7 +126,7 @@ try:
     from ..plugin_utils._runs import ansible_internals
     from ..plugin_utils._secrets import store
     from ..plugin_utils._services import catalogue as services_catalogue
-    from ..plugin_utils._site import inputs, model, variable_files
+    from ..plugin_utils._site import inputs, model, pair, variable_files
     from ..plugin_utils._site import lab as site_lab
     from ..plugin_utils._site.inventory import PLAN, POD_NETWORK, SERVICE_NETWORK
     from ..plugin_utils._site.problems import InvalidError, read
@@ -189,9 +198,11 @@ class InventoryModule(BaseInventoryPlugin):
             hosts = {*inventory.hosts, *(host.name for host in site.hosts)}
             for warning in variable_files.check(directory, loader, model.RESERVED_VARIABLES, groups, hosts):
                 self.display.warning(warning)
+            peer = pair.find(document, site, Path(path), catalogue)
             lab = site_lab.find(os.environ) if site.lab else None
             if lab and lab.state:
                 site = model.rebase(site, str(lab.state.get("network")))
+                peer = peer and replace(peer, site=model.rebase(peer.site, str(lab.state.get("network"))))
         except InvalidError as error:
             count = len(error.problems)
             summary = "a problem" if count == 1 else f"{count} problems"
@@ -214,11 +225,13 @@ class InventoryModule(BaseInventoryPlugin):
             )
         inventory.add_group(PLAN)
         inventory.set_variable(PLAN, PLAN, self._plan(site, directory, catalogue))
-        self._populate(site, directory, lab)
+        variables = lab.variables(standby=bool(peer and peer.primary)) if lab else {}
+        if peer:
+            variables[pair.VARIABLE] = peer.variable(catalogue, lab.variables(standby=not peer.primary) if lab else {})
+        self._populate(site, directory, lab, variables)
         # Add empty groups too: Ansible warns about a play for an unknown group.
         for service in sorted(catalogue.services.keys() - inventory.hosts.keys()):
             inventory.add_group(service)
-        variables = lab.variables() if lab else {}
         store.preload(directory, {"site_name": site.name, **variables}, loader)
 
     def _cluster_networks(self, directory: Path) -> dict[str, list[str]]:
@@ -248,7 +261,7 @@ class InventoryModule(BaseInventoryPlugin):
             ),
         }
 
-    def _populate(self, site: model.Site, directory: Path, lab: site_lab.Lab | None) -> None:
+    def _populate(self, site: model.Site, directory: Path, lab: site_lab.Lab | None, more: dict[str, Any]) -> None:
         inventory = self.inventory
         shared = {
             "site_directory": str(directory),
@@ -262,7 +275,7 @@ class InventoryModule(BaseInventoryPlugin):
             shared["site_network"] = site.network
         if (directory / SITE_LOCK).exists() and "mirror_lock" not in inventory.groups["all"].get_vars():
             shared["mirror_lock"] = str(directory / SITE_LOCK)
-        for name, value in (shared | (lab.variables() if lab else {})).items():
+        for name, value in (shared | more).items():
             inventory.set_variable("all", name, value)
         # Add parent groups first, so that a host added to a group joins all of its ancestors at once.
         for group, children in site.children.items():

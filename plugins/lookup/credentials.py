@@ -92,12 +92,13 @@ class LookupModule(SecretsLookup):
         service = self.catalogue.services.get(owner)
         if service is None or service.login is None:
             return entry
+        standby_port = service.standby.login if service.standby and self.variables.get("site_peer") else ""
         login = {
             "kind": owner,
             **({"hooks": service.hooks} if service.hooks else {}),
             "name": f"{owner}.{self.inventory.setting('site_domain', 'internal')}",
             "hosts": [host["address"] for host in self.hosts(owner)],
-            "port": self.catalogue.port(owner, service.login.port, self.inventory.overrides()),
+            "port": self.catalogue.port(owner, standby_port or service.login.port, self.inventory.overrides()),
             "ca": CA,
             "database": entry.get("database", ""),
         }

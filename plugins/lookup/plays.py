@@ -16,7 +16,7 @@ description:
   - If the extra variable C(site_service) or C(--tags) selects services, only their plays are included.
 options:
   _terms:
-    description: An operation, such as V(main) or V(backup), or V(restore_site).
+    description: An operation, such as V(main) or V(backup), or V(restore_site) or V(refresh).
     type: str
     required: true
 extends_documentation_fragment:
@@ -69,8 +69,13 @@ class LookupModule(LookupBase):
                 self._templar.template((variables or {}).get("site_service")), services, operation
             )
             if operation == "restore_site":
-                plan_only = to_bool(self._templar.template((variables or {}).get("site_plan_only", False)))
-                text = plays.restore_site_text(services, groups, plan_only=plan_only or context.CLIARGS.get("check"))
+                text = plays.restore_site_text(services, groups, plan_only=self._plan_only(variables or {}))
+            elif operation in ("failover", "refresh"):
+                plan_only = self._plan_only(variables or {})
+                confirmed = self._flag(variables or {}, "site_plan_confirmed") and not plan_only
+                text = plays.standby_text(
+                    operation, services, groups, selected, plan_only=plan_only, confirmed=confirmed
+                )
             else:
                 text = plays.text(operation, services, tags, groups, selected)
         except InvalidError as error:
@@ -88,3 +93,9 @@ class LookupModule(LookupBase):
         path.write_text(text, encoding="utf-8")
         change_watcher.install(path.parent)
         return [str(path)]
+
+    def _plan_only(self, variables: dict[str, Any]) -> bool:
+        return self._flag(variables, "site_plan_only") or bool(context.CLIARGS.get("check"))
+
+    def _flag(self, variables: dict[str, Any], name: str) -> bool:
+        return to_bool(self._templar.template(variables.get(name, False)))

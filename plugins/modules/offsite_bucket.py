@@ -31,23 +31,13 @@ options:
     choices: [check, require, rollback]
     required: true
   bucket:
-    description: The result of P(holdfast.platform.offsite#lookup).
-    type: dict
     required: true
-    suboptions:
-      endpoint: {description: The URL of the endpoint., type: str, required: true}
-      bucket: {description: The name of the bucket., type: str, required: true}
-      region: {description: The region that requests are signed for., type: str, required: true}
-      prefix: {description: The key prefix of the site., type: str, required: true}
-      addressing: {description: The addressing style., type: str, required: true}
-      ca: {description: The endpoint's CA in PEM format. Empty for the system's CAs., type: str, required: true}
-      access_key: {description: The access key ID., type: str, required: true}
-      secret_key: {description: The secret access key., type: str, required: true}
   time:
     description: With O(operation=rollback), the time to return to, with a time zone.
     type: str
 extends_documentation_fragment:
   - holdfast.platform.internal
+  - holdfast.platform.bucket
 """
 
 EXAMPLES = r"""
@@ -72,7 +62,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup.bucket import Bucket, plan_rollback
+from ..module_utils._backup.bucket import OPTIONS, Bucket, plan_rollback
 from ..module_utils._backup.restic import BackupError, parse_target_time
 from ..module_utils._cluster.rest import FailedError, UnreachableError
 
@@ -115,16 +105,10 @@ HANDLERS = {"check": check, "require": require, "rollback": rollback}
 
 
 def main() -> None:
-    required = {"type": "str", "required": True}
-    settings = {
-        **dict.fromkeys(("endpoint", "bucket", "region", "prefix", "addressing", "ca"), required),
-        "access_key": {**required, "no_log": False},
-        "secret_key": {**required, "no_log": True},
-    }
     module = AnsibleModule(
         argument_spec={
             "operation": {"type": "str", "choices": list(HANDLERS), "required": True},
-            "bucket": {"type": "dict", "required": True, "options": settings},
+            "bucket": {"type": "dict", "required": True, "options": OPTIONS},
             "time": {"type": "str"},
         },
         required_if=[("operation", "rollback", ["time"])],

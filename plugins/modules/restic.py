@@ -169,15 +169,7 @@ def verify(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
 
 def select_backup(module: AnsibleModule, settings: rules.Settings) -> dict[str, Any]:
     """Select the requested backup. An unreadable repository is tolerated if another one has the backup."""
-    listings = rules.list_all_backups(settings)
-    problems = [f"repository {name}: {listing}" for name, listing in listings.items() if isinstance(listing, str)]
-    try:
-        snapshot = rules.choose(
-            [backup for listing in listings.values() for backup in listing if isinstance(backup, rules.StoredBackup)],
-            module.params["backup"],
-        )  # fmt: skip
-    except rules.BackupError as error:
-        raise rules.BackupError("; ".join([str(error), *problems])) from error
+    snapshot, problems = rules.select(rules.list_all_backups(settings), module.params["backup"])
     return {"changed": False, "chosen": asdict(snapshot), "problems": problems}
 
 

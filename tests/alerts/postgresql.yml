@@ -207,3 +207,40 @@ tests:
             exp_annotations:
               summary: "postgresql/server on a1 responds, but replication or connection metrics are missing"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing
+
+  # The standby stops receiving WAL after 10 minutes, and the metric disappears after 12. One member has an older value.
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_standby_synced_timestamp_seconds{service="postgresql", peer="south", host="a1"}', values: 0+60x10 600 600 stale}
+      - {series: 'holdfast_standby_synced_timestamp_seconds{service="postgresql", peer="south", host="b1"}', values: 0x30}
+      - {series: 'holdfast_standby_fenced{service="postgresql", peer="south", host="a1"}', values: 0x10 1x10}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: StandbyLagging, exp_alerts: []}
+      - eval_time: 30m
+        alertname: StandbyLagging
+        exp_alerts:
+          - exp_labels: {severity: warning, service: postgresql, peer: south}
+            exp_annotations:
+              summary: Replication between this site and south is 20m 0s behind
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#standbylagging
+      - {eval_time: 10m, alertname: SiteFenced, exp_alerts: []}
+      - eval_time: 15m
+        alertname: SiteFenced
+        exp_alerts:
+          - exp_labels: {severity: warning, service: postgresql, peer: south}
+            exp_annotations:
+              summary: A PostgreSQL member may not take writes, because south may be the active site
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#sitefenced
+
+  # A site that has become the standby has no synchronous standby, and no leader for clients.
+  - interval: 1m
+    input_series:
+      - {series: 'patroni_sync_standby{scope="north", host="b1"}', values: 0x20}
+      - {series: 'patroni_quorum_standby{scope="north", host="b1"}', values: 1x4 0x16}
+      - {series: 'patroni_standby_leader{scope="north", job="postgresql/patroni", host="a1"}', values: 0x4 1x16}
+      - {series: 'patroni_postgres_running{scope="north", job="postgresql/patroni", host="a1"}', values: 1x20}
+      - {series: 'up{job="postgresql/patroni", host="a1"}', values: 1x20}
+      - {series: 'up{job="postgresql/haproxy", host="a1"}', values: 1x20}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: NoSynchronousStandby, exp_alerts: []}
+      - {eval_time: 15m, alertname: PostgresqlLeaderUnreachable, exp_alerts: []}

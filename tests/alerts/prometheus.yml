@@ -221,3 +221,33 @@ tests:
             exp_annotations:
               summary: "Prometheus on a1 cannot send samples to the remote storage rejecting"
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#remotewritefailing
+
+  # The site becomes the standby after 20 minutes. Redis is refreshed once, and Consul never.
+  - interval: 5m
+    input_series:
+      - {series: 'holdfast_standby{service="postgresql", host="a1"}', values: 0x3 1x60}
+      - {series: 'holdfast_offsite_synced_timestamp_seconds{service="postgresql", host="a1"}', values: 0+300x3 stale}
+      - {series: 'holdfast_backup_finished_timestamp_seconds{service="postgresql", host="a1"}', values: 0x3 stale}
+      - {series: 'holdfast_backup_time_seconds{service="consul", host="a1"}', values: 0x60}
+      - {series: 'holdfast_backup_time_seconds{service="etcd", host="a1"}', values: 0x60}
+      - {series: 'holdfast_standby_restored_timestamp_seconds{service="redis", host="a1"}', values: 0x60}
+    alert_rule_test:
+      - {eval_time: 4h, alertname: OffsiteBackupTooOld, exp_alerts: []}
+      - {eval_time: 4h, alertname: BackupMetricsMissing, exp_alerts: []}
+      - {eval_time: 19m, alertname: StandbyRefreshOverdue, exp_alerts: []}
+      - eval_time: 1h
+        alertname: StandbyRefreshOverdue
+        exp_alerts:
+          - &never_refreshed
+            exp_labels: {severity: warning, service: consul}
+            exp_annotations:
+              summary: The standby has no data of consul from the last three hours
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#standbyrefreshoverdue
+      - eval_time: 4h
+        alertname: StandbyRefreshOverdue
+        exp_alerts:
+          - *never_refreshed
+          - exp_labels: {severity: warning, service: redis}
+            exp_annotations:
+              summary: The standby has no data of redis from the last three hours
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#standbyrefreshoverdue

@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from ipaddress import IPv4Address, IPv4Network
 from typing import Any
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import mirror
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site import model as site_model
+from ansible_collections.holdfast.platform.plugins.plugin_utils._site import pair
 from ansible_collections.holdfast.platform.plugins.plugin_utils._site.problems import InvalidError, read
 
 from . import machine
@@ -68,12 +69,21 @@ def load(site: str, network: str | None = None) -> Site:
         if not file.is_file():
             raise machine.LabError(f"SITE={site} is unknown: {file} does not exist; known labs: {_known()}")
         catalogue.add_role_directory(file.parent / "roles")
-        model = site_model.build(read(file), catalogue.load(), str(file))
+        document = read(file)
+        model = site_model.build(document, catalogue.load(), str(file))
         if not model.lab or model.network is None:
             raise machine.LabError(f"SITE={site} is not a lab: it has its own hosts; known labs: {_known()}")
-        return parse(site_model.rebase(model, network) if network else model)
+        peer = pair.find(document, model, file, catalogue.load())
+        own = parse(site_model.rebase(model, network or model.network))
+        return _with_peer(own, parse(site_model.rebase(peer.site, network or model.network))) if peer else own
     except InvalidError as error:
         raise machine.LabError(f"the site model is invalid:\n{error}") from error
+
+
+def _with_peer(site: Site, peer: Site) -> Site:
+    """Return a lab with both sites of a standby pair, which share its network and its domain."""
+    segments, hosts = site.segments + peer.segments, site.hosts + peer.hosts
+    return replace(site, segments=segments, hosts=hosts, services=site.services | peer.services)
 
 
 def _known() -> str:

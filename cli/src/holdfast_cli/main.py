@@ -21,7 +21,7 @@ SECTIONS: dict[str, tuple[click.Command, ...]] = {
     "Deploy": lifecycle.COMMANDS,
     "Inspect": reports.COMMANDS,
     "Maintain": maintenance.COMMANDS,
-    "Backups": backups.COMMANDS,
+    "Backups and recovery": backups.COMMANDS,
     "Secrets and access": credentials.COMMANDS,
     "Development": (lab.lab,) if installation.checkout() else (),
 }

@@ -27,8 +27,9 @@ class Operation:
     """What a command wants done.
 
     effects: what a destructive operation will do; the user has to confirm it. planned: the playbook describes that
-    itself. prepares: it deploys to the hosts before it can plan. read_only: stdout is kept for the answer. progress:
-    show a line per service. result: the playbook writes a result file, printed in this format.
+    itself. prepares: it deploys to the hosts before it can plan. urgent: it skips a plan that was confirmed.
+    read_only: stdout is kept for the answer. progress: show a line per service. result: the playbook writes a result
+    file, printed in this format.
     """
 
     playbook: str
@@ -36,6 +37,7 @@ class Operation:
     effects: Sequence[str] = ()
     planned: bool = False
     prepares: bool = False
+    urgent: bool = False
     read_only: bool = False
     progress: bool = True
     result: results.Format | None = None
@@ -77,6 +79,8 @@ def execute(options: Options, operation: Operation) -> Outcome:
     if ask and effects:
         passed = [f"Ansible options: {shlex.join(options.ansible)}"] if options.ansible else []
         prompts.confirm(call.site.label(), [*effects, *passed], prepared=operation.prepares)
+    if planning and operation.urgent:
+        call = call.with_variables(site_plan_confirmed=True)
     if options.raw:
         replace_process(call.argv(), call.site.environment())
     outcome = _run(call, options, operation, passwords)

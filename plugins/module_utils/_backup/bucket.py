@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from http import HTTPStatus
+from typing import Any
 from urllib.parse import quote
 from xml.etree.ElementTree import Element
 
@@ -17,6 +18,13 @@ from .restic import BackupError, format_time, parse_time
 
 #: Timeouts in seconds. The server answers a copy only after it has copied the object.
 TIMEOUT, COPY_TIMEOUT = 20, 900
+#: The keys of a module option that takes a bucket from the lookup `offsite`.
+OPTIONS: dict[str, Any] = {
+    **{name: {"type": "str", "required": True} for name in ("endpoint", "bucket", "region", "prefix", "addressing")},
+    "ca": {"type": "str", "required": True},
+    "access_key": {"type": "str", "required": True, "no_log": False},
+    "secret_key": {"type": "str", "required": True, "no_log": True},
+}
 #: The key of `site_offsite` that each error code of S3 points to.
 _CAUSES = {
     "NoSuchBucket": "bucket",
@@ -42,8 +50,9 @@ class Version:
 class Bucket:
     """The site's prefix in the bucket. settings: as the lookup `offsite` returns them."""
 
-    def __init__(self, settings: Mapping[str, str]) -> None:
+    def __init__(self, settings: Mapping[str, str], timeout: float = TIMEOUT) -> None:
         """Store the settings without connecting."""
+        self._timeout = timeout
         self.name, self.prefix = settings["bucket"], f"{settings['prefix']}/"
         virtual = settings["addressing"] == "virtual"
         self._url = settings["endpoint"].replace("://", f"://{self.name}.") if virtual else settings["endpoint"]
@@ -57,7 +66,7 @@ class Bucket:
     def request(self, method: str, key: str, query: Mapping[str, str], **headers: str) -> Element:
         """Send a request for an object or, without a key, for the bucket. Raises the errors of `s3.send`."""
         request = s3.Request(method, f"{self._root}/{key}" if key else self._root or "/", query, headers)
-        timeout = COPY_TIMEOUT if method == "PUT" else TIMEOUT
+        timeout = COPY_TIMEOUT if "x-amz-copy-source" in headers else self._timeout
         return s3.send(self._transport, self._url, self._credentials, request, timeout)
 
     def is_empty(self) -> bool:
@@ -144,6 +153,16 @@ class Bucket:
         with ThreadPoolExecutor(8) as pool:
             list(pool.map(restore, restored))
             list(pool.map(lambda key: self.request("DELETE", key, {}), hidden))
+
+
+def restic_repository(bucket: Mapping[str, Any], path: str, ca_file: str) -> tuple[str, dict[str, Any]]:
+    """Return the URL of a restic repository in a bucket, and its `Settings.s3`."""
+    lookup = "dns" if bucket["addressing"] == "virtual" else "path"
+    options = [f"--option=s3.region={bucket['region']}", f"--option=s3.bucket-lookup={lookup}"]
+    return f"s3:{bucket['endpoint']}/{bucket['bucket']}{path}", {
+        "options": [*options, *([f"--cacert={ca_file}"] if bucket["ca"] else [])],
+        "environment": {"AWS_ACCESS_KEY_ID": bucket["access_key"], "AWS_SECRET_ACCESS_KEY": bucket["secret_key"]},
+    }
 
 
 def plan_rollback(versions: Iterable[Version], moment: float) -> tuple[list[Version], list[str]]:

@@ -9,7 +9,7 @@ A service provides a `check` that starts its server on the backup and compares t
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -53,16 +53,6 @@ class Trial:
 Check = Callable[[Trial], Mapping[str, int]]
 
 
-def latest(listings: Mapping[str, Sequence[restic.StoredBackup] | str]) -> tuple[restic.StoredBackup, list[str]]:
-    """Return the latest backup, and a warning for each unreadable repository. Raises Failed if there is no backup."""
-    warnings = [f"repository {name}: {listing}" for name, listing in listings.items() if isinstance(listing, str)]
-    backups = [backup for listing in listings.values() if not isinstance(listing, str) for backup in listing]
-    try:
-        return restic.choose(backups), warnings
-    except restic.BackupError as error:
-        raise Failed("; ".join([str(error), *warnings])) from error
-
-
 def disk_needed(manifest: Mapping[str, Any], disk_factor: int) -> int:
     """Return the bytes needed for the download and for `disk_factor` times the uncompressed data."""
     download = sum(int(file["bytes"]) for file in manifest["files"].values())
@@ -76,7 +66,7 @@ def drill(service: str, check: Check, *, disk_factor: int, timeout: float) -> tu
         raise Failed(f"{service} has no backups on this host: add a backup repository, and deploy")
     settings = restic.load(str(path))
     with restore_lock(service):
-        backup, warnings = latest(restic.list_all_backups(settings))
+        backup, warnings = restic.select(restic.list_all_backups(settings))
         age = time.time() - backup.time
         settings.home.mkdir(mode=0o700, parents=True, exist_ok=True)
         with sandbox(f"holdfast-drill-{service}", settings.home / "drill") as box:

@@ -144,6 +144,16 @@ def choose(backups: Sequence[StoredBackup], wanted: str = "") -> StoredBackup:
     return before[-1]
 
 
+def select(listings: Mapping[str, Sequence[StoredBackup] | str], wanted: str = "") -> tuple[StoredBackup, list[str]]:
+    """Return the backup that `choose` selects, and the error of each unreadable repository. Raises BackupError."""
+    errors = [f"repository {name}: {listing}" for name, listing in listings.items() if isinstance(listing, str)]
+    backups = [backup for listing in listings.values() if not isinstance(listing, str) for backup in listing]
+    try:
+        return choose(backups, wanted), errors
+    except BackupError as error:
+        raise BackupError("; ".join([str(error), *errors])) from error
+
+
 def interval(settings: Settings, last: float) -> float:
     """Seconds from a backup at `last` until its timer starts the next one, and at least `settings.every`."""
     try:
@@ -271,7 +281,7 @@ def _check_result(done: subprocess.CompletedProcess[str], what: str) -> str:
 def tag_options(settings: Settings, *, demanded: bool) -> tuple[str, ...]:
     """Return the arguments that tag and select the service's backups. restic treats the comma as `and`."""
     tags = f"{settings.service},{ON_DEMAND_TAG}" if demanded else settings.service
-    return "--host", settings.cluster, "--tag", tags
+    return *(("--host", settings.cluster) if settings.cluster else ()), "--tag", tags
 
 
 def list_backups(settings: Settings, repository: str, *, demanded: bool = False) -> list[StoredBackup]:

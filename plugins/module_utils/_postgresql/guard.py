@@ -228,7 +228,7 @@ class Adapter:
         return State(
             merge(listed, responses),
             self.limit,
-            synchronous=mode not in ("off", "false", "none", "0"),
+            synchronous=mode not in ("off", "false", "none", "0") and not config.get("standby_cluster"),
             pause=bool(cluster.get("pause")),
         )
 

@@ -50,7 +50,8 @@ def check_cluster(cluster: Mapping[str, Any], declared: Sequence[str], *, synchr
         problems.extend(_check_member(name, members[name], leader=name in leaders, timelines=timelines))
     problems.extend(f"{name} is a member but is not declared" for name in members if name not in declared)
     standbys = [name for name, member in members.items() if member.get("role") in SYNCHRONOUS]
-    if synchronous and len(declared) > 1 and not standbys:
+    is_standby_cluster = any(member.get("role") == "standby_leader" for member in members.values())
+    if synchronous and len(declared) > 1 and not standbys and not is_standby_cluster:
         problems.append("no synchronous standby: commits are acknowledged by one member only")
     if cluster.get("pause"):
         problems.append("Patroni is paused, so there is no automatic failover")

@@ -23,8 +23,9 @@ Config = dict[str, Any]
 Path = tuple[str, ...]
 
 #: Externally managed keys of the dynamic configuration. They are preserved unless declared with a value or as null.
-#: `pause` belongs to `patronictl pause`; removing `standby_cluster` promotes the whole cluster.
-EXTERNAL_KEYS = ("pause", "slots", "standby_cluster")
+#: `pause` belongs to `patronictl pause`; removing `standby_cluster` promotes the whole cluster. `holdfast` says which
+#: site of a standby pair is active.
+EXTERNAL_KEYS = ("holdfast", "pause", "slots", "standby_cluster")
 
 #: The keys that Patroni 4 reads from the dynamic configuration. It silently ignores all others.
 KNOWN = (

@@ -20,15 +20,14 @@ def build_report(own: Mapping[str, Any], cluster: Mapping[str, Any], limit: int)
         return Report(serving=False, problems=[f"PostgreSQL is {own.get('state') or 'not running'}"], leader=False)
     lags = {one["name"]: one["lag"] for one in cluster.get("members", ()) if isinstance(one.get("lag"), int)}
     problems = [f"{name} lags by {lag} bytes" for name, lag in lags.items() if lag > limit]
-    if not is_leader and own.get("replication_state") != "streaming":
-        problems.append("the replica is not streaming")
+    role = "standby leader" if own.get("role") == "standby_leader" else "leader" if is_leader else "replica"
+    if role != "leader" and own.get("replication_state") != "streaming":
+        problems.append(f"the {role} is not streaming")
     if own.get("xlog", {}).get("paused"):
         problems.append("WAL replay is paused")
     if is_leader and own.get("pause"):
         problems.append("Patroni is paused, so there is no automatic failover")
-    return Report(
-        problems=problems, role="leader" if is_leader else "replica", leader=is_leader, lags=lags, lag_unit="bytes"
-    )
+    return Report(problems=problems, role=role, leader=is_leader, lags=lags, lag_unit="bytes")
 
 
 def report(guard: Mapping[str, Any], _service: str) -> Report:

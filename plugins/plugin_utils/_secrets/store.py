@@ -21,6 +21,7 @@ from .._services.catalogue import SecretPolicy, load
 from .._site.duration import format_duration
 from .._site.facts import reject_overriding_facts
 from .model import Policy, Secret, SecretsError, Store, check_name, placeholder, split_path
+from .shared import CA_OWNER, SharedStore
 from .vault_files import Passwords, VaultFiles
 
 #: The backends, by the value of the variable `secrets_backend`.
@@ -33,7 +34,35 @@ BACKENDS = ("files", "kv")
 def open_store(variables: Mapping[str, Any], templar: Any, loader: Any) -> Store:
     """Open the backend that `secrets_backend` selects in a host's variables. Raises SecretsError if misconfigured."""
     reject_overriding_facts(variables)
-    return open_backend(str(templar.template(variables.get("secrets_backend")) or "files"), variables, templar, loader)
+    store = open_backend(str(templar.template(variables.get("secrets_backend")) or "files"), variables, templar, loader)
+    peer = variables.get("site_peer")
+    if not (peer and peer["primary"]):
+        return store
+    primary = PeerSite(peer, loader).store()
+    if primary.describe(CA_OWNER) == store.describe(CA_OWNER):
+        raise SecretsError(
+            f"{store.describe(CA_OWNER)}: belongs to {peer['name']}; give the standby its own secrets_dir or "
+            "secrets_kv.path"
+        )
+    return SharedStore(store, primary, load(check=False))
+
+
+class PeerSite:
+    """The variables that all hosts of the other site of a standby pair have. peer: the variable `site_peer`."""
+
+    def __init__(self, peer: Mapping[str, Any], loader: Any) -> None:
+        """Read that site's group_vars/all. Raises AnsibleError."""
+        self._variables = common_variables(Path(peer["directory"]), peer["variables"], loader)
+        self._templar, self._loader = Templar(loader, variables=self._variables), loader
+
+    def setting(self, name: str, default: Any) -> Any:
+        """Return a variable, with its templates resolved."""
+        value = self._variables.get(name)
+        return default if value is None else self._templar.template(value)
+
+    def store(self) -> Store:
+        """Open that site's own backend."""
+        return open_store(self._variables, self._templar, self._loader)
 
 
 def open_backend(backend: str, variables: Mapping[str, Any], templar: Any, loader: Any) -> Store:
@@ -100,10 +129,15 @@ def preload(directory: Path, variables: Mapping[str, Any], loader: Any) -> None:
     """
     with contextlib.suppress(SecretsError, AnsibleError):
         all_variables = common_variables(directory, variables, loader)
-        store = open_store(all_variables, Templar(loader, variables=all_variables), loader)
-        for owner in store.owners():
-            with contextlib.suppress(SecretsError):
-                store.read(owner)
+        _read_all(open_store(all_variables, Templar(loader, variables=all_variables), loader))
+        if peer := variables.get("site_peer"):
+            _read_all(PeerSite(peer, loader).store())
+
+
+def _read_all(store: Store) -> None:
+    for owner in store.owners():
+        with contextlib.suppress(SecretsError):
+            store.read(owner)
 
 
 def read_value(

@@ -149,6 +149,19 @@ class Backup:
 
 
 @dataclass(frozen=True)
+class Standby:
+    """How a standby site follows the service: it can `stream` its changes, or `restore` its backups.
+
+    shared: the descriptor's secrets that are part of the streamed data. login: the port that also accepts logins on a
+    standby.
+    """
+
+    method: str
+    shared: tuple[str, ...] = ()
+    login: str = ""
+
+
+@dataclass(frozen=True)
 class Use:
     """A service's account on another service: a user with its own secret, and that user's permissions.
 
@@ -270,6 +283,7 @@ class Service:
     units: tuple[str, ...] | None = None
     leader: Endpoint | None = None
     connect: Connect | None = None
+    standby: Standby | None = None
 
     def host_pattern(self, operation: str) -> str:
         """Return the host pattern of an operation, or an empty string if another service calls the operation.
@@ -345,6 +359,11 @@ class Catalogue:
             if late.intersection(one.after):
                 late.add(one.name)
         return sorted(supported, key=lambda service: service.name in late)
+
+    def following(self, method: str) -> list[Service]:
+        """Return the services that a standby site follows by this method, in dependency order."""
+        ordered = (self.services[name] for name in self.order())
+        return [one for one in ordered if one.standby and one.standby.method == method]
 
     def order(self) -> list[str]:
         """Return the service names in dependency order, breaking ties alphabetically."""
@@ -600,6 +619,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         units=tuple(document["units"]) if "units" in document else None,
         leader=Endpoint(**document["leader"]) if "leader" in document else None,
         connect=Connect(**document["connect"]) if "connect" in document else None,
+        standby=Standby(**_with_tuples(document["standby"])) if "standby" in document else None,
     )
 
 
@@ -652,6 +672,7 @@ def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Proble
 def _validate_ports(catalogue: Catalogue, service: Service) -> Iterator[Problem]:
     file, ports = catalogue.files[service.name], service.ports
     peers = {*catalogue.services, *(f"tier/{tier}" for tier in TIERS), "admin", "backups", "clients", "pods", "site"}
+    peers |= {f"peer/{name}" for name in catalogue.services}
     numbers: dict[tuple[int, str], str] = {}
     for port in ports.values():
         other = numbers.setdefault((port.number, port.protocol), port.name)

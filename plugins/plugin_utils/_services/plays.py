@@ -12,7 +12,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from .._site.problems import Problem, nearest
 from . import role_variables
-from .catalogue import Catalogue, CatalogueError
+from .catalogue import Catalogue, CatalogueError, Service
 
 #: Ansible's special tags, and the operations that accept any task tag.
 SPECIAL_TAGS, ANY_TAG_OPERATIONS = (
@@ -38,6 +38,8 @@ def selected(value: object, catalogue: Catalogue, operation: str = "main") -> li
         if operation not in ANY_TAG_OPERATIONS
         else list(catalogue.services)
     )
+    if operation == "refresh":
+        supported = [service.name for service in catalogue.following("restore")]
     if names == ["all"] and operation != "restore":
         return supported
     reason = "unknown service" if operation in ANY_TAG_OPERATIONS else f"no service of this name supports {operation}"
@@ -87,6 +89,29 @@ def restore_site_text(catalogue: Catalogue, groups: Collection[str], *, plan_onl
             late=[one for one in services if one not in early],
             plan_only=plan_only,
             playbooks=PARTS.parent,
+        )
+    )
+
+
+def standby_text(
+    operation: str, catalogue: Catalogue, groups: Collection[str], chosen: Collection[str], **flags: bool
+) -> str:
+    """Return the plays of `failover` or `refresh`.
+
+    chosen: the services to refresh; empty for all. flags: `plan_only`, and `confirmed` to omit a failover's plan.
+    """
+
+    def placed(method: str) -> list[Service]:
+        return [one for one in catalogue.following(method) if one.is_in_inventory(groups or catalogue.services)]
+
+    return (
+        _templates()
+        .get_template(f"{operation}.yml.j2")
+        .render(
+            streamed=placed("stream") or catalogue.following("stream"),
+            restored=[one for one in placed("restore") if not chosen or one.name in chosen],
+            playbooks=PARTS.parent,
+            **flags,
         )
     )
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 
 from .._services.catalogue import Catalogue, CatalogueError, Service
@@ -77,21 +77,23 @@ def _source_names(catalogue: Catalogue, service: Service, port: str) -> tuple[st
 
 
 def _addresses(catalogue: Catalogue, peers: Inventory, source_names: Iterable[str]) -> Iterable[str]:
+    named: Mapping[str, Callable[[], Iterable[str]]] = {
+        "admin": peers.admin,
+        "clients": peers.clients,
+        "pods": peers.pods,
+        "site": peers.everyone,
+    }
     for source in source_names:
-        if source == "admin":
-            yield from peers.admin()
-        elif source == "clients":
-            yield from peers.clients()
-        elif source == "pods":
-            yield from peers.pods()
-        elif source == "site":
-            yield from peers.everyone()
+        if source in named:
+            yield from named[source]()
         elif source == "backups":
             for service in catalogue.services.values():
                 if service.backup:
                     yield from peers.everyone() if service.everywhere else peers.members(service.name)
         elif source.startswith("tier/"):
             yield from peers.tier(source.removeprefix("tier/"))
+        elif source.startswith("peer/"):
+            yield from peers.peer_members(source.removeprefix("peer/"))
         elif catalogue.service(source).everywhere:
             if catalogue.service(source).is_needed(lambda other: any(True for _ in peers.members(other))):
                 yield from peers.everyone()

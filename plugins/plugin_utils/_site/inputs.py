@@ -26,7 +26,7 @@ from ansible.template import trust_as_template
 from .._compat.deprecated_names import DATA_LOSS_VARIABLE
 from .._runs import ansible_internals
 from .._services.catalogue import load
-from . import distributions, networks, offsite, quantities, templates
+from . import distributions, networks, offsite, public_names, quantities, templates
 from .problems import InvalidError, InvalidValueError, Problem, boolean_hint, nearest, read
 
 Option = Mapping[str, Any]
@@ -36,6 +36,8 @@ _SITE: Mapping[str, Option] = {
     **{f"site_{name}": {"type": "networks"} for name in ("admin", "clients", "pod_network", "service_network")},
     **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "network_policies", "ports", "secrets")},
     offsite.VARIABLE: {"type": "offsite", "no_log": True},
+    public_names.VARIABLE: {"type": "public_names", "no_log": True},
+    "site_failover_hook": {"type": "path"},
     "site_distribution": {"type": "str", "choices": list(distributions.KNOWN)},
     **{name: {"type": "raw"} for name in ("site_confirm_data_loss", DATA_LOSS_VARIABLE)},
     **{f"secrets_{name}": {"type": "raw"} for name in ("backend", "dir", "kv", "vault_password_file")},
@@ -215,8 +217,15 @@ def _networks(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
 
 
 def _offsite(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
-    offsite.validate(_parse_literal(value, dict), key, _is_deferred)
-    return _parse_literal(value, dict)
+    parsed = _parse_literal(value, dict)
+    offsite.validate(parsed, key, _is_deferred)
+    return parsed
+
+
+def _public_names(value: Any, option: Option, key: str) -> Any:  # noqa: ARG001
+    parsed = _parse_literal(value, dict)
+    public_names.validate(parsed, key, _is_deferred)
+    return parsed
 
 
 _CONVERTERS: Mapping[str, Callable[[Any, Option, str], Any]] = {
@@ -224,6 +233,7 @@ _CONVERTERS: Mapping[str, Callable[[Any, Option, str], Any]] = {
     "bytes": _to_size,
     "networks": _networks,
     "offsite": _offsite,
+    "public_names": _public_names,
     "lines": lambda value, *_: lines(value),
     "words": lambda value, _, key: words(value, key),
     "int": _number,

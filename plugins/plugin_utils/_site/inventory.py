@@ -161,6 +161,11 @@ class Inventory:
         """Return the addresses of the hosts in a service's group."""
         return map(self._address, self._names(service))
 
+    def peer_members(self, service: str) -> list[str]:
+        """Return the addresses of a streamed service's members at the other site of a standby pair."""
+        members = self._variables.get("site_peer", {}).get("members", {})
+        return [member["address"] for member in members.get(service, ())]
+
     def tier(self, tier: str) -> Iterator[str]:
         """Return the addresses of the hosts in a tier."""
         names = self._names(f"tier_{tier}")

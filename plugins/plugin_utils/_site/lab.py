@@ -31,8 +31,8 @@ class Lab:
     directory: Path
     state: Mapping[str, Any] = field(default_factory=dict)
 
-    def variables(self) -> dict[str, Any]:
-        """Return the variables of every host of the lab."""
+    def variables(self, *, standby: bool = False) -> dict[str, Any]:
+        """Return the variables of every host of the lab's site, or of that site's standby."""
         known_hosts = shlex.quote(str(self.directory / "known_hosts"))
         options = f"-o UserKnownHostsFile={known_hosts} -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes"
         optional = {"lab_packages_proxy": self.state.get("packages_proxy"), "site_offsite": self.state.get("offsite")}
@@ -41,7 +41,7 @@ class Lab:
             "ansible_user": "deploy",
             "ansible_ssh_private_key_file": str(self.directory / "id_ed25519"),
             "ansible_ssh_extra_args": options,
-            "secrets_dir": str(self.directory / "secrets"),
+            "secrets_dir": str(self.directory / ("standby-secrets" if standby else "secrets")),
             "secrets_vault_password_file": str(self.directory / "vault-password"),
         } | {name: value for name, value in optional.items() if value}
 

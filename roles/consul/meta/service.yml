@@ -40,6 +40,7 @@ uses:
   etcd: {secret: etcd, prefixes: [/holdfast/consul/]}
 connects: {etcd: client}
 backup: {method: restic, every: 1h}
+standby: {method: restore}
 binaries: [consul]
 data: [/var/lib/consul/raft/raft.db, /var/lib/consul/raft/wal]     # newer versions write wal/ instead
 verbatim: [consul_kv]

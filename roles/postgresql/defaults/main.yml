@@ -177,6 +177,21 @@ postgresql_backup_key: "{{ lookup('holdfast.platform.secret', 'postgresql/backup
 # Passphrase that encrypts the backups.
 postgresql_backup_passphrase: "{{ lookup('holdfast.platform.secret', 'postgresql/backup') }}"
 
+# Standby site
+# ------------
+# Seconds for which the active site keeps taking writes while it can reach neither its standby nor the off-site bucket; at least 20. With 0, it never
+# stops, and an unplanned failover needs `--fenced`.
+postgresql_standby_lease: 30
+
+# Phase that the `failover` entry point runs. Set by playbooks/failover.yml.
+postgresql_failover_phase: "{{ failover_phase | default('plan') }}"
+
+# Whether a failover stops the other site first, and loses no write. Set by `holdfast failover --planned`.
+postgresql_failover_planned: "{{ failover_planned | default(false) }}"
+
+# Whether the other site is known to be off. Set by `holdfast failover --fenced`.
+postgresql_failover_fenced: "{{ failover_fenced | default(false) }}"
+
 # Drill
 # -----
 # Queries to check on the restored instance, each with `database`, `query` and `expect` (the first value of the first row, as a string).

@@ -63,6 +63,7 @@ groups:
         expr: >-
           sum by (scope) (patroni_sync_standby + patroni_quorum_standby) == 0
           and max_over_time(sum by (scope) (patroni_sync_standby + patroni_quorum_standby)[1d:1m]) > 0
+          unless on (scope) patroni_standby_leader == 1
         for: 5m
         labels: {severity: critical, service: postgresql}
         annotations:
@@ -97,7 +98,7 @@ groups:
       - alert: PostgresqlLeaderUnreachable
         expr: >-
           (up{job="postgresql/haproxy"} == 1 unless on (host) haproxy_backend_active_servers{proxy="leader"} > 0)
-          and on () host:patroni_leader:running
+          and on () host:patroni_leader:running unless on () patroni_standby_leader == 1
         for: 2m
         labels: {severity: critical, service: postgresql}
         annotations:
@@ -114,6 +115,23 @@ groups:
         annotations:
           summary: "Patroni is paused: PostgreSQL has no automatic failover"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#postgresqlfailoverpaused
+
+      # At both sites of a pair. The alert outlasts its metric by a day.
+      - alert: StandbyLagging
+        expr: time() - max by (service, peer) (last_over_time(holdfast_standby_synced_timestamp_seconds[1d])) > 300
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Replication between this site and {{ $labels.peer }} is {{ $value | humanizeDuration }} behind"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#standbylagging
+
+      - alert: SiteFenced
+        expr: max by (service, peer) (holdfast_standby_fenced) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A PostgreSQL member may not take writes, because {{ $labels.peer }} may be the active site"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#sitefenced
 
       - alert: MetricsMissing
         expr: >-

@@ -252,6 +252,29 @@ argument_specs:
         type: str
         no_log: true
         default: lookup('holdfast.platform.secret', 'postgresql/backup')
+      postgresql_standby_lease:
+        description: Seconds for which the active site keeps taking writes while it can reach neither its standby nor
+          the off-site bucket; at least 20. With 0, it never stops, and an unplanned failover needs `--fenced`.
+        type: int
+        default: 30
+      postgresql_failover_phase:
+        description: Phase that the `failover` entry point runs. Set by playbooks/failover.yml.
+        type: str
+        choices:
+          - inspect
+          - plan
+          - promote
+          - finish
+        default: plan
+      postgresql_failover_planned:
+        description: Whether a failover stops the other site first, and loses no write. Set by `holdfast failover
+          --planned`.
+        type: bool
+        default: false
+      postgresql_failover_fenced:
+        description: Whether the other site is known to be off. Set by `holdfast failover --fenced`.
+        type: bool
+        default: false
       postgresql_drill_queries:
         description: Queries to check on the restored instance, each with database, query and expect (the first value of the
           first row, as a string).
@@ -381,6 +404,10 @@ argument_specs:
   restore:
     short_description: Restore the cluster to the latest state, a point in time, a transaction or a restore point
     description: Uses the variables of the main entry point, mainly those in the Restore section. Requires all members.
+    options: {}
+  failover:
+    short_description: Run one phase of a failover from the other site of a standby pair
+    description: Uses the variables of the main entry point, mainly those in the Standby site section. Safe to rerun.
     options: {}
   remove:
     short_description: Remove a member from a PostgreSQL cluster

@@ -15,6 +15,8 @@ flows:
   - {from: postgresql, to: server}
   - {from: postgresql, to: pooled}
   - {from: postgresql, to: patroni}
+  - {from: peer/postgresql, to: server}
+  - {from: peer/postgresql, to: patroni}
   - {from: postgresql, to: leader}
   - {from: postgresql, to: replicas}
   - {from: tier/app, to: pooled}
@@ -45,8 +47,12 @@ uses:
 connects: {etcd: client}
 packages: [postgresql-.*, patroni, pgbouncer, haproxy, pgbackrest]
 backup: {method: pgbackrest, every: 6h, rpo: 5m}
+standby: {method: stream, shared: [superuser, replication, rewind, pgbouncer], login: pooled}
 data: [/var/lib/postgresql/*/*/PG_VERSION]
-logs: {units: [patroni.service, pgbouncer.service, haproxy.service, prometheus-postgres-exporter.service, prometheus-pgbouncer-exporter.service]}
+logs:
+  units:
+    [patroni.service, pgbouncer.service, haproxy.service, holdfast-postgresql-fence.service, prometheus-postgres-exporter.service,
+     prometheus-pgbouncer-exporter.service]
 types:
   postgresql_ttl: {type: duration, unit: s}
   postgresql_loop_wait: {type: duration, unit: s}
@@ -57,6 +63,7 @@ types:
   postgresql_backup_hold: {type: size, unit: B, min: 1MiB, allow: [0]}
   postgresql_backup_limit: {type: size, unit: B, min: 1MiB}
   postgresql_rotation_drain: {type: duration, unit: s}
+  postgresql_standby_lease: {type: duration, unit: s, min: 20s, allow: [0]}
   postgresql_upgrade_longest_transaction: {type: duration, unit: s}
 units: [patroni.service, pgbouncer.service, haproxy.service]
 connect:
@@ -64,5 +71,5 @@ connect:
   users: postgresql_roles
   settings: {databases: postgresql_databases}
   example: [psql, "host={name} port={port} user={user} dbname={databases} sslmode=verify-full sslrootcert={ca}"]
-operations: [main, verify, backup, prepare, restore, upgrade, remove, drill, rotate]
+operations: [main, verify, backup, prepare, restore, upgrade, remove, drill, rotate, failover]
 hosts: {drill: "{{ drill_group | default('pool_spare') }}"}     # hosts that are not members

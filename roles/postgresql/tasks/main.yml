@@ -2,6 +2,18 @@
 - name: Install and configure PostgreSQL
   ansible.builtin.import_tasks: prepare.yml
 
+- name: Clone the other site if it is active
+  holdfast.platform.postgresql_standby:
+    step: bootstrap
+    prefix: "{{ postgresql_etcd_prefix }}{{ postgresql_cluster_name }}/"
+    config: "{{ __postgresql_dynamic }}"
+  module_defaults: &pair
+    holdfast.platform.postgresql_standby: "{{ __postgresql_pair_access if __postgresql_paired else {} }}"
+  when: __postgresql_paired and __postgresql_new
+  run_once: true
+  any_errors_fatal: true
+  register: __postgresql_pair
+
 # If no member has data, Patroni bootstraps a new cluster. Prevent that while backups of a previous cluster could still be restored.
 - name: Refuse to bootstrap if backups of a previous cluster exist
   holdfast.platform.postgresql_bootstrap_check:
@@ -10,7 +22,7 @@
     offsite: "{{ __postgresql_repositories | length if __postgresql_offsite else 0 }}"
     confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
     guard: "{{ __postgresql_guard }}"
-  when: __postgresql_new and postgresql_backup_stores | length > 0
+  when: __postgresql_new and postgresql_backup_stores | length > 0 and not __postgresql_is_standby
 
 # Any member can become the leader. In check mode, the packages may not be installed yet.
 - name: List the locales and extensions on each member
@@ -54,14 +66,24 @@
     client_key: "{{ __postgresql_pki }}/postgresql.key"
     username: patroni
     password: "{{ postgresql_patroni_password }}"
-    config: "{{ __postgresql_dynamic }}"
+    config: "{{ __postgresql_dynamic | combine({} if __postgresql_paired else __postgresql_unpaired) }}"
     guard: "{{ __postgresql_guard }}"
   run_once: true
 
+- name: Reconcile the connection to the other site
+  holdfast.platform.postgresql_standby:
+    step: reconcile
+    confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
+  module_defaults: *pair
+  when: __postgresql_paired
+  run_once: true
+  register: __postgresql_pair
+
 - name: Reconcile the application databases and roles
   ansible.builtin.import_tasks: main/state.yml
+  when: not __postgresql_is_standby
 
 - name: Take the initial backups
   holdfast.platform.postgresql_backup:
     due: true
-  when: __postgresql_new and postgresql_backup_stores | length > 0
+  when: __postgresql_new and postgresql_backup_stores | length > 0 and not __postgresql_is_standby

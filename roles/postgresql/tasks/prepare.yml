@@ -46,7 +46,9 @@
 - name: Apply the configuration
   holdfast.platform.bundle:
     name: postgresql
-    files: "{{ __postgresql_files | combine(__postgresql_backup_files, {__postgresql_restapi_ca: {'content': __postgresql_roots ~ '\n'}}) }}"
+    files: >-
+      {{ __postgresql_files
+      | combine(__postgresql_backup_files, __postgresql_module_files, {__postgresql_restapi_ca: {'content': __postgresql_roots ~ __postgresql_newline}}) }}
     directories:
       /var/lib/postgresql: {owner: postgres, group: postgres}      # owned by root if a new disk is mounted here
       /var/lib/holdfast/postgresql-backup: {owner: postgres, group: postgres, mode: "0755"}

@@ -4,6 +4,10 @@
 - name: Install and configure PostgreSQL for the restore
   ansible.builtin.import_tasks: prepare.yml
 
+- name: Require the active site
+  ansible.builtin.include_tasks: failover/require_active.yml
+  when: __postgresql_paired
+
 - name: Run or abort the restore
   module_defaults:
     holdfast.platform.postgresql_restore:

@@ -12,6 +12,10 @@
     take_over: "{{ postgresql_rotation_take_over }}"
   when: __postgresql_rotating | length > 0
 
+- name: Require the active site for the passwords of database roles
+  ansible.builtin.include_tasks: failover/require_active.yml
+  when: __postgresql_paired and __postgresql_rotating_roles | length > 0
+
 - name: Apply CA and backup store key changes
   ansible.builtin.include_tasks: main.yml
   when: __postgresql_rotation_changes_files
@@ -20,8 +24,8 @@
 - name: Enable the current and the new passwords
   ansible.builtin.import_tasks: main/state.yml
   when: >-
-    __postgresql_rotating | length > 0 and postgresql_rotation_phase in ['added', 'retired']
-    or __postgresql_rotating_internal | length > 0 and postgresql_rotation_phase == 'switched'
+    __postgresql_rotating_roles | length > 0 and postgresql_rotation_phase in ['added', 'retired']
+    or __postgresql_rotating_roles | intersect(__postgresql_rotating_internal) | length > 0 and postgresql_rotation_phase == 'switched'
 
 - name: Test the new credentials from this member
   holdfast.platform.credentials:

@@ -6,6 +6,14 @@
       holdfast.platform.postgresql_upgrade:
         step: assert_finished
 
+    - name: Read the role of the site
+      holdfast.platform.postgresql_standby:
+        step: inspect
+        guard: "{{ __postgresql_guard }}"
+      when: __postgresql_paired
+      run_once: true
+      register: __postgresql_pair
+
     # Each member queries the cluster state, connects through the client ports, and opens every database on its own server.
     - name: Check the cluster
       holdfast.platform.postgresql_health:
@@ -15,12 +23,7 @@
         synchronous: "{{ __postgresql_dynamic.synchronous_mode != 'off' }}"
         user: "{{ postgresql_pgbouncer_user }}"
         password: "{{ postgresql_pgbouncer_password }}"
-        paths:
-          - {name: the leader's pool, host: "{{ __postgresql_name }}", port: "{{ postgresql_leader_port }}"}
-          - name: the replicas' pool
-            host: "{{ __postgresql_name }}"
-            port: "{{ postgresql_replicas_port }}"
-            replica: "{{ postgresql_members | length > 1 }}"
+        paths: "{{ __postgresql_paths[1:] if __postgresql_is_standby else __postgresql_paths }}"
         server: {host: "{{ __postgresql_self.address }}", port: "{{ postgresql_server_port }}", password: "{{ postgresql_superuser_password }}"}
         settings:
           data_checksums: "on"
@@ -28,7 +31,20 @@
           max_connections: "{{ __postgresql_dynamic.postgresql.parameters.max_connections | string }}"
           shared_buffers: "{{ __postgresql_dynamic.postgresql.parameters.shared_buffers }}"
           log_min_duration_statement: "{{ __postgresql_dynamic.postgresql.parameters.log_min_duration_statement }}"
+      vars:
+        __postgresql_paths:
+          - {name: the leader's pool, host: "{{ __postgresql_name }}", port: "{{ postgresql_leader_port }}"}
+          - name: the replicas' pool
+            host: "{{ __postgresql_name }}"
+            port: "{{ postgresql_replicas_port }}"
+            replica: "{{ postgresql_members | length > 1 or __postgresql_is_standby }}"
   always:
+    - name: Check the other site and the fencing
+      holdfast.platform.postgresql_standby:
+        step: verify
+        guard: "{{ __postgresql_guard }}"
+      when: __postgresql_paired
+
     - name: Check the backups
       holdfast.platform.postgresql_backup_health:
         every: "{{ postgresql_backup_every * 3600 }}"

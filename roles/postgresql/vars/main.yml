@@ -17,6 +17,7 @@ __postgresql_units: >-
   {{ ['patroni.service', 'pgbouncer.service', 'haproxy.service']
   + postgresql_backup_stores | ternary(['holdfast-postgresql-backup.timer'], [])
   + __postgresql_uploader | ternary([__postgresql_uploader_unit], [])
+  + __postgresql_paired | ternary([__postgresql_fence_unit], [])
   + __postgresql_exporters.values() | list }}
 __postgresql_package_units: >-
   {{ dict(__postgresql_packages | product(['patroni.service']))
@@ -28,6 +29,20 @@ __postgresql_offsite: "{{ postgresql_backup_stores | selectattr('bucket', 'defin
 __postgresql_repositories: "{{ __postgresql_sftp_stores + __postgresql_offsite }}"
 __postgresql_uploader: "{{ __postgresql_offsite | length > 0 and __postgresql_sftp_stores | length > 0 }}"
 __postgresql_uploader_unit: holdfast-postgresql-offsite.service
+
+# With a standby site, each member runs the fencing service, and trusts both sites' CAs for replication and Patroni's API.
+__postgresql_peer: "{{ site_peer | default({}) }}"
+__postgresql_paired: "{{ site_peer is defined }}"
+__postgresql_fence_unit: holdfast-postgresql-fence.service
+__postgresql_fence: >-
+  /usr/bin/env PYTHONPATH={{ __postgresql_libdir }} python3 -B -m ansible_collections.holdfast.platform.plugins.module_utils._postgresql.fence
+__postgresql_replication_ca: "{{ '/etc/patroni/sites-ca.crt' if __postgresql_paired else __postgresql_pki ~ '/ca.crt' }}"
+__postgresql_pair_access:
+  guard: "{{ __postgresql_guard }}"
+  peer_password: "{{ lookup('holdfast.platform.peer', 'secret', 'postgresql/patroni') }}"
+__postgresql_is_standby: "{{ __postgresql_pair.standby | default(false) }}"
+# What a cluster drops when its standby is removed from the site file.
+__postgresql_unpaired: {holdfast: null, slots: {standby_site: null}}
 
 # The exporters use peer authentication on the socket. Only HAProxy can reach them, and it requires a client certificate from Prometheus.
 __postgresql_exported: "{{ lookup('holdfast.platform.sources', 'postgresql', 'haproxy') | length > 0 }}"
@@ -81,7 +96,10 @@ __postgresql_keeps_short_lease: >-
           or __postgresql_live_config.results | default([]) | map(attribute='json.ttl', default=20) | map('int') | select('lt', 20) | length > 0) }}
 
 # On a reload, Patroni overlooks new trusted roots, and a new certificate if its configuration changed too. It does notice a new file name.
-__postgresql_roots: "{{ lookup('holdfast.platform.trusted_roots') | trim }}"
+__postgresql_roots: >-
+  {{ [lookup('holdfast.platform.trusted_roots'), lookup('holdfast.platform.peer', 'roots') if __postgresql_paired else '']
+  | map('trim') | select | join(__postgresql_newline) }}
+__postgresql_newline: "\n"
 __postgresql_restapi_ca: >-
   /etc/patroni/ca-{{ ((__postgresql_roots ~ __postgresql_issued.certificates.postgresql.serial | default('')) | hash('sha256'))[:12] }}.crt
 
@@ -104,7 +122,12 @@ __postgresql_dynamic:
                                            __postgresql_audit) }}
     # A member that needs WAL that the leader has already removed fetches it from the backup stores.
     recovery_conf: >-
-      {{ postgresql_backup_stores | ternary({'restore_command': '/usr/local/lib/holdfast/pgbackrest_postgresql.py fetch %f "%p"'}, {}) }}
+      {{ postgresql_backup_stores | ternary({'restore_command': __postgresql_fetch}, {}) }}
+
+# PostgreSQL retries twice a second while it cannot stream. That can last for days on a standby or a fenced site, whose stores have no newer WAL.
+__postgresql_fetch: >-
+  {{ ('grep -qxs 0.000 /run/holdfast-postgresql-fence/lease && exit 1; ' if __postgresql_paired else '')
+  ~ '/usr/local/lib/holdfast/pgbackrest_postgresql.py fetch %f "%p"' }}
 
 __postgresql_parameters:
   max_connections: "{{ postgresql_max_connections }}"
@@ -192,6 +215,8 @@ __postgresql_server_login:
 # The secrets whose rotation is in the current phase, and the subset that the members use internally.
 __postgresql_rotating: "{{ lookup('holdfast.platform.rotating', 'postgresql', postgresql_rotation_phase) }}"
 __postgresql_rotating_internal: "{{ __postgresql_rotating | intersect(__postgresql_logins | map(attribute='secret')) }}"
+__postgresql_rotating_roles: >-
+  {{ __postgresql_rotating | difference(['postgresql/patroni', 'postgresql/etcd', 'postgresql/backup', 'postgresql/backup_ssh']) }}
 __postgresql_rotating_backup: "{{ __postgresql_rotating | intersect(['postgresql/backup']) }}"
 
 # Whether this phase changes files: certificates and trusted roots (for a CA rotation or certificate renewal), or backup store keys.
@@ -209,15 +234,8 @@ __postgresql_accounts: >-
 # Backup files: secrets readable only by postgres, and a separate configuration for each backup store.
 __postgresql_backup_files: >-
   {{ __postgresql_backup_access | combine(__postgresql_backup_schedule,
-     dict(__postgresql_modules | product([{'template': '_module.j2'}])) if __postgresql_offsite else {},
      dict(postgresql_backup_stores | map(attribute='name') | map('regex_replace', '^', '/etc/pgbackrest/stores/') | map('regex_replace', '$', '.conf')
           | product([__postgresql_backup_access['/etc/pgbackrest/pgbackrest.conf']]))) }}
-# The backup script lists the bucket with the collection's own module_utils.
-__postgresql_libdir: /usr/local/lib/holdfast/postgresql
-__postgresql_modules: >-
-  {{ ['_backup/bucket', '_backup/restic', '_cluster/rest', '_cluster/s3', '_host/run', '_postgresql/repo_files']
-  | map('regex_replace', '^', __postgresql_libdir ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
-  | map('regex_replace', '$', '.py') }}
 __postgresql_backup_access:
   /etc/pgbackrest/id_ed25519: &backup_file {owner: postgres, group: postgres, mode: "0600", when: "{{ postgresql_backup_stores | length > 0 }}"}
   /etc/pgbackrest/known_hosts: *backup_file
@@ -233,6 +251,18 @@ __postgresql_backup_schedule:
     {owner: root, group: root, mode: "0644", unit: holdfast-postgresql-backup.timer, effect: restart, when: "{{ postgresql_backup_stores | length > 0 }}"}
   /etc/systemd/system/holdfast-postgresql-backup.timer: *backup_unit
 
+# The backup script and the fencing service import the collection's own module_utils.
+__postgresql_libdir: /usr/local/lib/holdfast/postgresql
+__postgresql_modules: >-
+  {{ ((['_backup/bucket', '_backup/restic', '_cluster/rest', '_cluster/s3', '_host/run'] if __postgresql_offsite or __postgresql_paired else [])
+  + (['_postgresql/repo_files'] if __postgresql_offsite else [])
+  + (['_host/durable', '_postgresql/fence', '_postgresql/sites'] if __postgresql_paired else []))
+  | map('regex_replace', '^', __postgresql_libdir ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
+  | map('regex_replace', '$', '.py') }}
+__postgresql_module_files: >-
+  {{ dict(__postgresql_modules | product([{'template': '_module.j2'}
+  | combine({'unit': __postgresql_fence_unit, 'effect': 'reload'} if __postgresql_paired else {})])) }}
+
 # Cluster configuration files.
 __postgresql_files:
   /etc/patroni/config.yml: {owner: postgres, group: postgres, mode: "0600", unit: patroni.service, effect: reload}
@@ -245,6 +275,11 @@ __postgresql_files:
   /etc/systemd/system/patroni.service.d/10-holdfast.conf:
     unit: patroni.service
     effect: "{{ 'restart' if __postgresql_short_lease and not __postgresql_installed.found | default([]) else 'none' }}"
+  /etc/patroni/sites-ca.crt: {unit: null, effect: none, when: "{{ __postgresql_paired }}"}
+  # A reload, because the guard would refuse a restart on a fenced site, which has no leader.
+  /etc/holdfast/postgresql/standby.json:
+    {owner: postgres, group: postgres, mode: "0600", unit: "{{ __postgresql_fence_unit }}", effect: reload, when: "{{ __postgresql_paired }}"}
+  /etc/systemd/system/holdfast-postgresql-fence.service: {unit: "{{ __postgresql_fence_unit }}", effect: reload, when: "{{ __postgresql_paired }}"}
   # Exporter configuration.
   /etc/default/prometheus-postgres-exporter: {unit: prometheus-postgres-exporter.service, effect: restart, when: "{{ __postgresql_exported }}"}
   /etc/default/prometheus-pgbouncer-exporter: {unit: prometheus-pgbouncer-exporter.service, effect: restart, when: "{{ __postgresql_exported }}"}

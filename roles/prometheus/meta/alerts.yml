@@ -76,7 +76,7 @@ groups:
       - alert: BackupMetricsMissing
         expr: >-
           group by (service) (last_over_time(holdfast_backup_time_seconds[2d]) or last_over_time(holdfast_backup_finished_timestamp_seconds[2d]))
-          unless group by (service) (holdfast_backup_time_seconds or holdfast_backup_finished_timestamp_seconds)
+          unless group by (service) (holdfast_backup_time_seconds or holdfast_backup_finished_timestamp_seconds or holdfast_standby == 1)
         for: 2h
         labels: {severity: warning}
         annotations:
@@ -86,14 +86,28 @@ groups:
       # The first line is for scheduled backups, the second for continuous archives. Both outlast their metric by a day.
       - alert: OffsiteBackupTooOld
         expr: >-
-          time() - max by (service) (last_over_time(holdfast_backup_last_success_timestamp_seconds{repository="offsite"}[1d]))
+          (time() - max by (service) (last_over_time(holdfast_backup_last_success_timestamp_seconds{repository="offsite"}[1d]))
           > 2 * max by (service) (last_over_time(holdfast_backup_interval_seconds{repository="offsite"}[1d]))
-          or time() - max by (service) (last_over_time(holdfast_offsite_synced_timestamp_seconds[1d])) > 300
+          or time() - max by (service) (last_over_time(holdfast_offsite_synced_timestamp_seconds[1d])) > 300)
+          unless on (service) holdfast_standby == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The newest off-site backup of {{ $labels.service }} is {{ $value | humanizeDuration }} old"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#offsitebackuptooold
+
+      # Also for a service that was never refreshed.
+      - alert: StandbyRefreshOverdue
+        expr: >-
+          group by (service) (holdfast_backup_time_seconds{service=~"consul|rabbitmq|redis"}
+          or last_over_time(holdfast_standby_restored_timestamp_seconds[1d]))
+          and on () holdfast_standby == 1
+          unless on (service) time() - holdfast_standby_restored_timestamp_seconds < 3 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby has no data of {{ $labels.service }} from the last three hours"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#standbyrefreshoverdue
 
       - alert: RuleEvaluationFailing
         expr: sum by (host, zone, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0

@@ -38,6 +38,7 @@ uses:
 connects: {etcd: client}
 packages: [rabbitmq-server, erlang-.*]
 backup: {method: restic, every: 1h}
+standby: {method: restore}
 data: [/var/lib/rabbitmq/mnesia/rabbit@*/*]
 logs: {units: [rabbitmq-server.service]}
 types:

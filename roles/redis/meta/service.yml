@@ -32,6 +32,7 @@ uses:
 connects: {etcd: client}
 packages: [redis, redis-.*, valkey-.*]
 backup: {method: restic, every: 1h}
+standby: {method: restore}
 data: [/var/lib/redis/dump.rdb, /var/lib/redis/appendonly*/*]
 logs: {units: [redis-server.service, redis-sentinel.service, prometheus-redis-exporter.service]}
 types:

@@ -16,7 +16,6 @@ from tests.chaos.services import Service
 from tests.lab.machine import LabError
 
 CLI = "/usr/local/lib/holdfast/redis/cli"
-CLUSTER = "lab"
 #: Seconds until a partitioned primary rejects writes: it must exceed min-replicas-max-lag in full seconds, and checks
 #: once per second (redis/src/replication.c, refreshGoodSlavesCount and replicationCron).
 LAG = 5.0 + 1.0 + 1.0
@@ -42,13 +41,17 @@ class Redis(Service):
     def _credential(self) -> tuple[str, str]:
         return self.lab.credential("redis/app_cache")
 
+    @cached_property
+    def _cluster(self) -> str:
+        return str(self.lab.evaluate("site_name"))
+
     def prepare(self, host: str, run: str) -> Mapping[str, Any]:  # noqa: ARG002 - the client needs only Python
         user, password = self._credential
         return {
             "run": run,
             "sentinels": [self.lab.address(member) for member in self.members],
             "sentinel_port": 26379,
-            "cluster": CLUSTER,
+            "cluster": self._cluster,
             "name": "redis.lab.internal",
             "ca": "/etc/holdfast/ca.crt",
             "timeout": 2,
@@ -61,7 +64,7 @@ class Redis(Service):
 
     def reported_primary(self, host: str) -> str:
         """Return the primary according to a member's Sentinel, or an empty string if it does not respond."""
-        address = self.cli(host, f"-s sentinel get-master-addr-by-name {CLUSTER}").split()
+        address = self.cli(host, f"-s sentinel get-master-addr-by-name {self._cluster}").split()
         matches = [member for member in self.members if address and self.lab.address(member) == address[0]]
         return matches[0] if matches else ""
 

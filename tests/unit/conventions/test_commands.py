@@ -36,7 +36,8 @@ TARGETS = {
     for target in line.split()
 }
 NEED_A_VARIABLE = set(
-    "backup-rollback connect drill reboot remove restart restore secrets-import secrets-move switchover upgrade".split()
+    "backup-rollback connect drill failover reboot remove restart restore secrets-import secrets-move switchover "
+    "upgrade".split()
 )
 #: Commands of `holdfast` that run no playbook.
 NO_PLAYBOOK = {"completion", "init", "lab", "schema", "validate"}

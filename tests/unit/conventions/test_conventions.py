@@ -208,7 +208,7 @@ def test_galaxy_requirements_match_the_collections_that_roles_use() -> None:
 
 def test_python_requirements_match_the_imports_of_controller_plugins() -> None:
     lines = (ROOT / "requirements.txt").read_text(encoding="utf-8").splitlines()
-    required = {line.partition(">=")[0] for line in lines if not line.startswith("#")}
+    required = {line.partition(">=")[0].removesuffix("python") for line in lines if not line.startswith("#")}
     imported = set()
     for path in (ROOT / "plugins").rglob("*.py"):
         if path.parts[len(ROOT.parts) + 1] not in ("modules", "module_utils"):

@@ -79,7 +79,8 @@ def test_standalone_scripts_import_only_the_standard_library() -> None:
     ("role", "variables", "scripts"),
     [
         ("logs", {}, ["_logs/keeping"]),
-        ("postgresql", {}, ["_postgresql/repo_files"]),
+        ("postgresql", {"__postgresql_paired": False}, ["_postgresql/repo_files"]),
+        ("postgresql", {"__postgresql_offsite": []}, ["_postgresql/fence"]),
         ("elasticsearch", {"__elasticsearch_backups": False}, ["_elasticsearch/keystore"]),
         ("elasticsearch", {"__elasticsearch_backups": True}, ["_elasticsearch/keystore", "_elasticsearch/snapshots"]),
     ],

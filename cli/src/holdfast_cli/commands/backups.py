@@ -1,9 +1,11 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Commands that make, list, restore and test backups."""
+"""Commands that make, list, restore and test backups, and that operate a standby site."""
 
 from __future__ import annotations
+
+from dataclasses import replace
 
 import click
 
@@ -85,4 +87,26 @@ def drill(options: Options, service: str | None, *, everything: bool) -> None:
     perform(options, Operation("drill", {"site_service": service or "all"}))
 
 
-COMMANDS = (backup, restore, drill)
+@click.command(cls=SiteCommand, epilog="holdfast failover --to south --planned\nholdfast failover --to south")
+@click.option("--to", metavar="SITE", required=True, callback=parsing.not_empty, help="The site, as for --site.")
+@click.option("--planned", is_flag=True, help="Both sites are up: stop the other one first, and lose no write.")
+@click.option("--fenced", is_flag=True, help="You have turned the other site off: do not wait for it to stop.")
+def failover(options: Options, to: str, *, planned: bool, fenced: bool) -> None:
+    """Make the standby site the active one."""
+    if planned and fenced:
+        raise click.UsageError("--planned needs the other site, so it excludes --fenced.")
+    variables: dict[str, Value] = {"failover_planned": planned, "failover_fenced": fenced}
+    perform(replace(options, site=to), Operation("failover", variables, planned=True, urgent=True, result=Format()))
+
+
+@click.command(cls=SiteCommand, epilog="holdfast --site south refresh")
+@parsing.optional_service
+def refresh(options: Options, service: str | None) -> None:
+    """On a standby, restore the active site's latest backups.
+
+    Covers the services that do not stream. On the active site, it does nothing.
+    """
+    perform(options, Operation("refresh", {"site_service": service}))
+
+
+COMMANDS = (backup, restore, drill, failover, refresh)

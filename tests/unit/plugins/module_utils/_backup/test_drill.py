@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._backup import drill, sandbox
+from ansible_collections.holdfast.platform.plugins.module_utils._backup import drill, restic, sandbox
 from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 
@@ -16,12 +16,12 @@ MEMINFO = "MemTotal:        8388608 kB\nMemFree:            1024 kB\nMemAvailabl
 
 
 def test_latest_backup_is_chosen_and_an_unreadable_repository_is_a_warning() -> None:
-    assert drill.latest({"a": [OLD], "b": [NEW], "c": "timed out"}) == (NEW, ["repository c: timed out"])
+    assert restic.select({"a": [OLD], "b": [NEW], "c": "timed out"}) == (NEW, ["repository c: timed out"])
 
 
 def test_without_a_backup_the_error_names_the_unreadable_repositories() -> None:
-    with pytest.raises(Failed, match="no reachable repository has a backup; repository b: timed out"):
-        drill.latest({"a": [], "b": "timed out"})
+    with pytest.raises(restic.BackupError, match="no reachable repository has a backup; repository b: timed out"):
+        restic.select({"a": [], "b": "timed out"})
 
 
 @pytest.mark.parametrize(

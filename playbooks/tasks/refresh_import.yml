@@ -1,0 +1,34 @@
+---
+# Ends the play unless refresh_service has a newer backup to restore.
+- name: Protect the data of an active site
+  when: groups.standby_reachable | map('extract', hostvars) | selectattr('failover_is_standby', 'defined') | rejectattr('failover_is_standby') | length > 0
+  block:
+    - name: Report that nothing is restored
+      ansible.builtin.debug:
+        msg: "{{ site_name }} is not the standby, so {{ refresh_service }} keeps its data"
+      run_once: true
+
+    - name: Skip the service
+      ansible.builtin.meta: end_play
+
+- name: Require the active site's bucket and passphrase
+  ansible.builtin.assert:
+    that:
+      - lookup('holdfast.platform.peer', 'offsite') | length > 0
+      - lookup('holdfast.platform.peer', 'secret', refresh_service ~ '/backup') | length > 0
+    fail_msg: "{{ site_peer.name }} has no off-site backups of {{ refresh_service }}: it needs that service, and site_offsite in its group_vars/all"
+    quiet: true
+  run_once: true
+
+- name: Download and verify the active site's latest backup
+  holdfast.platform.standby_backup:
+    operation: import
+    service: "{{ refresh_service }}"
+    bucket: "{{ lookup('holdfast.platform.peer', 'offsite') }}"
+    passphrase: "{{ lookup('holdfast.platform.peer', 'secret', refresh_service ~ '/backup') }}"
+  run_once: true
+  register: refresh_imported
+
+- name: Skip the service if it has that backup
+  ansible.builtin.meta: end_play
+  when: refresh_imported.backup.imported | length == 0
