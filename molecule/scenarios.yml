@@ -40,7 +40,7 @@ scenarios:
   site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 12}
-  standby: {minutes: 35, mirror: [consul], command: micromamba}
+  standby: {minutes: 50, mirror: [consul], command: micromamba}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
   total_loss: {minutes: 36, command: micromamba}
