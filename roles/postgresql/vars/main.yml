@@ -254,8 +254,8 @@ __postgresql_backup_schedule:
 # The backup script and the fencing service import the collection's own module_utils.
 __postgresql_libdir: /usr/local/lib/holdfast/postgresql
 __postgresql_modules: >-
-  {{ ((['_backup/bucket', '_backup/restic', '_cluster/rest', '_cluster/s3', '_host/run'] if __postgresql_offsite or __postgresql_paired else [])
-  + (['_postgresql/repo_files'] if __postgresql_offsite else [])
+  {{ ((['_backup/bucket', '_backup/restic', '_cluster/rest', '_cluster/s3'] if __postgresql_offsite or __postgresql_paired else [])
+  + (['_host/run', '_postgresql/repo_files'] if __postgresql_offsite else [])
   + (['_host/durable', '_postgresql/fence', '_postgresql/sites'] if __postgresql_paired else []))
   | map('regex_replace', '^', __postgresql_libdir ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
   | map('regex_replace', '$', '.py') }}

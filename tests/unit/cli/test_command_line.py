@@ -104,7 +104,8 @@ def test_status_without_a_site_is_unknown(holdfast):
     assert holdfast("status", "--site", "nowhere")[0] == 3
 
 
-def test_the_examples_in_the_help_are_valid(holdfast):
+def test_the_examples_in_the_help_are_valid(holdfast, home):
+    (home / "inventories/south").mkdir(parents=True)
     commands = list(root.commands.values())
     commands += [sub for group in commands if isinstance(group, click.Group) for sub in group.commands.values()]
     examples = {line.strip() for command in commands for line in (command.epilog or "").splitlines()}

@@ -77,7 +77,7 @@ def unknown(command: str) -> list[str]:
     text = (ROOT / f"playbooks/{playbook}.yml").read_text(encoding="utf-8")
     parts = re.findall(r"import_playbook: (parts/preflight\.yml)", text)
     text += "".join((ROOT / "playbooks" / part).read_text(encoding="utf-8") for part in parts)
-    operations = set(re.findall(r"platform\.plays', '(\w+)'", text)) - {"restore_site"}
+    operations = set(re.findall(r"platform\.plays', '(\w+)'", text)) - {"restore_site", "failover", "refresh"}
     text += "".join(plays.text(operation, catalogue.load()) for operation in operations)
     tags = {tag for found in re.findall(r"tags: \[(.+)\]", text) for tag in found.split(", ")}
     requested = options[options.index("--tags") + 1].split(",") if "--tags" in options else []

@@ -99,7 +99,7 @@ def failover(options: Options, to: str, *, planned: bool, fenced: bool) -> None:
     perform(replace(options, site=to), Operation("failover", variables, planned=True, urgent=True, result=Format()))
 
 
-@click.command(cls=SiteCommand, epilog="holdfast --site south refresh")
+@click.command(cls=SiteCommand, epilog="holdfast refresh\nholdfast refresh redis")
 @parsing.optional_service
 def refresh(options: Options, service: str | None) -> None:
     """On a standby, restore the active site's latest backups.
