@@ -47,7 +47,7 @@ import sys
 
 subprocess.run([sys.executable, "-m", "ensurepip", "--default-pip"], check=True, stdout=subprocess.DEVNULL)
 if "sanity.import.plugin" in sys.prefix or "sanity.ansible-doc" in sys.prefix:
-    libraries = ["cryptography=={metadata.version("cryptography")}", "jsonschema", "netaddr"]
+    libraries = ["cryptography=={metadata.version("cryptography")}", "dnspython", "jsonschema", "netaddr"]
     subprocess.run([sys.executable, "-m", "pip", "install", "--quiet", *libraries], check=True)
 """
 
