@@ -1,7 +1,9 @@
 ---
 # Ends the play unless refresh_service has a newer backup to restore.
 - name: Protect the data of an active site
-  when: groups.standby_reachable | map('extract', hostvars) | selectattr('failover_is_standby', 'defined') | rejectattr('failover_is_standby') | length > 0
+  vars:
+    refresh_members: "{{ groups.standby_reachable | map('extract', hostvars) | selectattr('failover_is_standby', 'defined') }}"
+  when: refresh_members | length == 0 or refresh_members | rejectattr('failover_is_standby') | length > 0
   block:
     - name: Report that nothing is restored
       ansible.builtin.debug:

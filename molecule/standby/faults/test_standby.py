@@ -203,9 +203,20 @@ def test_isolated_primary_stops_before_the_standby_takes_over(north: Site, south
     rejoin(south)
 
 
-def test_removed_standby_leaves_no_fencing_and_no_slot(north: Site, south: Site, tmp_path) -> None:
+def test_primary_without_a_lease_needs_neither_standby_nor_witness(north: Site, south: Site) -> None:
     for host in south.postgresql.members:
         south.lab.stop(host)
+    north.holdfast("deploy", "postgresql", "-e", "postgresql_standby_lease=0")
+    (primary,) = north.primaries()
+    started = north.postgresql.sql(primary, "SELECT pg_postmaster_start_time()")
+
+    with north.cut_off([bucket_address(north)]):
+        time.sleep(45)  # longer than the former lease
+        assert north.primaries() == [primary]
+    assert north.postgresql.sql(primary, "SELECT pg_postmaster_start_time()") == started
+
+
+def test_removed_standby_leaves_no_fencing_and_no_slot(north: Site, tmp_path) -> None:
     (tmp_path / "site.yml").write_text((north.lab.inventory / "site.yml").read_text().replace("standby: south\n", ""))
     (tmp_path / "group_vars").symlink_to(north.lab.inventory / "group_vars")
     alone = Site(replace(north.lab, site=str(tmp_path)), north.client)

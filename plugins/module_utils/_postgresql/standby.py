@@ -12,8 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from .._cluster.data_loss import Loss, unconfirmed
-from .._etcd import client as etcd
-from .._etcd.lock import lock_client
+from .._etcd.lock import Store, lock_client
 from .._host.run import Failed
 from .._host.wait import until
 from . import fence, restore_steps, sites
@@ -51,8 +50,7 @@ def bootstrap(pair: Pair, params: Mapping[str, Any]) -> Result:
     pair.peer.configure({**claim.config(), **WITH_SLOT}, peer)
     config = {**params["config"], **claim.config(), "standby_cluster": pair.peer.as_source()["standby_cluster"]}
     restore_steps.delete_dcs_keys(params)
-    entry = {"key": etcd.encode_field(f"{params['prefix']}config"), "value": etcd.encode_field(json.dumps(config))}
-    lock_client(params["guard"]).post("kv/put", entry)
+    Store(lock_client(params["guard"])).put(f"{params['prefix']}config", json.dumps(config))
     return {"changed": True, "standby": True}
 
 
@@ -95,7 +93,7 @@ def _follow(pair: Pair, claim: Claim, clusters: tuple[Cluster, Cluster], confirm
 
 
 def _end_lease(pair: Pair, own: Cluster, known: Claim) -> bool:
-    """Drop the lease while the standby is unreachable. The new generation tells it not to rely on the old lease."""
+    """Drop the lease while the standby is unreachable. A new generation invalidates the lease that it knows."""
     claim = Claim(known.generation + 1, pair.own.name)
     if not pair.own.check and not sites.write_witness(pair.settings, claim):
         raise Failed(f"the lease cannot be turned off while neither {pair.peer.name} nor the witness is reachable")

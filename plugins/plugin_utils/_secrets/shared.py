@@ -9,11 +9,9 @@ from collections.abc import Iterator, Mapping, MutableMapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 
+from .._pki import site_ca
 from .._services.catalogue import Catalogue
 from .model import Secret, SecretsError, Store
-
-#: Each site has its own CA, so that it can rotate it alone.
-CA_OWNER = "pki"
 
 
 def is_shared(catalogue: Catalogue, owner: str, name: str) -> bool:
@@ -23,7 +21,7 @@ def is_shared(catalogue: Catalogue, owner: str, name: str) -> bool:
     """
     service = catalogue.services.get(owner)
     if service is None:
-        return owner != CA_OWNER
+        return owner != site_ca.OWNER  # each site has its own CA, so that it can rotate it alone
     if service.standby is None or service.standby.method != "stream":
         return False
     return name in service.standby.shared or all(secret.name != name for secret in service.secrets)
@@ -57,9 +55,9 @@ class SharedStore:
             with self.own.transaction(owner) as stored:
                 yield stored
             return
-        if not self.primary.read(CA_OWNER):  # new values would not match those of a site that is already deployed
+        if not self.primary.read(site_ca.OWNER):  # new values would not match those of a deployed site
             raise SecretsError(
-                f"{self.primary.describe(CA_OWNER)}: missing. A standby shares secrets with its primary site: "
+                f"{self.primary.describe(site_ca.OWNER)}: missing. A standby shares secrets with its primary site: "
                 "deploy that site first, or check out its secrets"
             )
         with self.own.transaction(owner) as own, self.primary.transaction(owner) as primary:

@@ -16,12 +16,13 @@ from ansible.inventory.group import Group
 from ansible.plugins.vars.host_group_vars import VarsModule
 from ansible.template import Templar
 
+from .._pki import site_ca
 from .._runs import ansible_internals
 from .._services.catalogue import SecretPolicy, load
 from .._site.duration import format_duration
 from .._site.facts import reject_overriding_facts
 from .model import Policy, Secret, SecretsError, Store, check_name, placeholder, split_path
-from .shared import CA_OWNER, SharedStore
+from .shared import SharedStore
 from .vault_files import Passwords, VaultFiles
 
 #: The backends, by the value of the variable `secrets_backend`.
@@ -39,9 +40,9 @@ def open_store(variables: Mapping[str, Any], templar: Any, loader: Any) -> Store
     if not (peer and peer["primary"]):
         return store
     primary = PeerSite(peer, loader).store()
-    if primary.describe(CA_OWNER) == store.describe(CA_OWNER):
+    if primary.describe(site_ca.OWNER) == store.describe(site_ca.OWNER):
         raise SecretsError(
-            f"{store.describe(CA_OWNER)}: belongs to {peer['name']}; give the standby its own secrets_dir or "
+            f"{store.describe(site_ca.OWNER)}: belongs to {peer['name']}; give the standby its own secrets_dir or "
             "secrets_kv.path"
         )
     return SharedStore(store, primary, load(check=False))

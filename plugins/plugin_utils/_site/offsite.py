@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from .problems import InvalidValueError, nearest, text_of
+from .problems import InvalidValueError, check_keys, text_of
 
 VARIABLE = "site_offsite"
 REQUIRED = ("endpoint", "bucket", "access_key", "secret_key")
@@ -38,12 +38,7 @@ def validate(value: Any, key: str = VARIABLE, is_deferred: Callable[[Any], bool]
     """Raise InvalidValueError for the first problem. Values for which `is_deferred` is true are checked at run time."""
     if not value:
         return
-    if not isinstance(value, Mapping):
-        raise InvalidValueError(key, None, "must be a mapping", f"set the keys {', '.join(REQUIRED)}")
-    if unknown := sorted(map(str, value.keys() - _FORMS.keys())):
-        raise InvalidValueError(f"{key}.{unknown[0]}", None, "unknown key", nearest(unknown[0], _FORMS))
-    if missing := [name for name in REQUIRED if name not in value]:
-        raise InvalidValueError(f"{key}.{missing[0]}", None, "missing", f"set the keys {', '.join(REQUIRED)}")
+    check_keys(value, key, _FORMS, REQUIRED)
     for name, item in value.items():
         if is_deferred(item):
             continue

@@ -13,7 +13,7 @@ import codecs
 import difflib
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -73,6 +73,17 @@ def nearest(word: Any, known: Iterable[str], what: str = "known") -> str:
     close = same or difflib.get_close_matches(str(word), names, n=1)
     listed = f"{what}: {', '.join(names) if names else 'none'}"
     return f"did you mean {close[0]!r}? {listed}" if close else listed
+
+
+def check_keys(value: Any, key: str, known: Collection[str], required: Sequence[str]) -> None:
+    """Raise InvalidValueError unless a value is a mapping with all required keys and only known ones."""
+    fix = f"set the keys {', '.join(required)}"
+    if not isinstance(value, Mapping):
+        raise InvalidValueError(key, None, "must be a mapping", fix)
+    if unknown := sorted(str(name) for name in value if name not in known):
+        raise InvalidValueError(f"{key}.{unknown[0]}", None, "unknown key", nearest(unknown[0], known))
+    if missing := [name for name in required if name not in value]:
+        raise InvalidValueError(f"{key}.{missing[0]}", None, "missing", fix)
 
 
 class DuplicateKeyError(yaml.constructor.ConstructorError):

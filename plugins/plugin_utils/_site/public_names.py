@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping
 from ipaddress import ip_address
 from typing import Any
 
-from .problems import InvalidValueError, nearest
+from .problems import InvalidValueError, check_keys
 
 VARIABLE = "site_failover_dns"
 REQUIRED = ("servers", "zone", "key_name", "key_secret", "records")
@@ -81,12 +81,7 @@ def validate(value: Any, key: str = VARIABLE, is_deferred: Callable[[Any], bool]
     """Raise InvalidValueError for the first problem. Values for which `is_deferred` is true are checked at run time."""
     if not value:
         return
-    if not isinstance(value, Mapping):
-        raise InvalidValueError(key, None, "must be a mapping", f"set the keys {', '.join(REQUIRED)}")
-    if unknown := sorted(map(str, value.keys() - _FORMS.keys())):
-        raise InvalidValueError(f"{key}.{unknown[0]}", None, "unknown key", nearest(unknown[0], _FORMS))
-    if missing := [name for name in REQUIRED if name not in value]:
-        raise InvalidValueError(f"{key}.{missing[0]}", None, "missing", f"set the keys {', '.join(REQUIRED)}")
+    check_keys(value, key, _FORMS, REQUIRED)
     known = {name: item for name, item in value.items() if not any(map(is_deferred, as_list(item)))}
     for name, item in known.items():
         test, reason, fix = _FORMS[name]

@@ -6,13 +6,8 @@
       holdfast.platform.postgresql_upgrade:
         step: assert_finished
 
-    - name: Read the role of the site
-      holdfast.platform.postgresql_standby:
-        step: inspect
-        guard: "{{ __postgresql_guard }}"
-      when: __postgresql_paired
-      run_once: true
-      register: __postgresql_pair
+    - name: Check whether the site is a standby
+      ansible.builtin.import_tasks: failover/read_role.yml
 
     # Each member queries the cluster state, connects through the client ports, and opens every database on its own server.
     - name: Check the cluster

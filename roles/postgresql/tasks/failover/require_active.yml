@@ -1,9 +1,6 @@
 ---
-- name: Read the role of the site
-  holdfast.platform.postgresql_standby:
-    step: inspect
-    guard: "{{ __postgresql_guard }}"
-  register: __postgresql_pair
+- name: Check whether the site is a standby
+  ansible.builtin.import_tasks: read_role.yml
 
 - name: Refuse to change a standby
   ansible.builtin.assert:
