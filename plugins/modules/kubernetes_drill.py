@@ -62,7 +62,12 @@ statistics:
   description:
     - The numbers of C(objects), C(secrets) and C(kinds) that were read, and C(rpo_seconds), the age of the backup.
     - The durations C(fetch_seconds), C(recover_seconds) (until the API was ready) and C(verify_seconds).
+    - C(copy) and C(repository) identify the backup.
   type: dict
+  returned: success
+summary:
+  description: The statistics in one line.
+  type: str
   returned: success
 """
 
@@ -72,6 +77,7 @@ import time
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._backup import restic
+from ..module_utils._backup.drill import metrics
 from ..module_utils._cluster.host_lock import restore_lock
 from ..module_utils._host.run import Failed
 from ..module_utils._kubernetes import drill
@@ -99,8 +105,9 @@ def main() -> None:
                 shutil.rmtree(directory.parent, ignore_errors=True)
     except (Failed, OSError, restic.BackupError) as error:
         module.fail_json(msg=str(error))
-    results.update(fetch_seconds=round(fetch_seconds, 1), rpo_seconds=round(time.time() - backup.time, 1))
-    module.exit_json(changed=False, statistics=results)
+    counts = {key: int(results.pop(key)) for key in ("objects", "kinds", "secrets")}
+    seconds = {"rpo_seconds": time.time() - backup.time, "fetch_seconds": fetch_seconds, **results}
+    module.exit_json(changed=False, **metrics(backup, counts, seconds))
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 def decrypted_secrets(output: str) -> int:
     """Return the number of Secrets that a drill reports."""
-    found = re.search(r"(\d+) Secrets decrypted", " ".join(output.split()))
+    found = re.search(r"secrets: (\d+)", " ".join(output.split()))
     assert found, output[-3000:]
     return int(found[1])
 

@@ -168,6 +168,13 @@ def test_plays_use_the_linear_strategy() -> None:
         assert {*plays} <= {"  strategy: linear"}, path
 
 
+def test_drills_do_not_use_run_once() -> None:
+    """When such a task fails, Ansible drops the other hosts from the drills that follow."""
+    drills = list((ROOT / "roles").glob("*/tasks/drill.yml"))
+    assert drills
+    assert [path for path in drills if "run_once" in path.read_text(encoding="utf-8")] == []
+
+
 @pytest.mark.parametrize("operation", ["main", "verify", "backup", "restore", "upgrade", "remove", "drill", "rotate"])
 def test_playbook_has_a_play_for_each_service_with_the_operation(tmp_path: Path, operation: str) -> None:
     catalogue = services_catalogue.load()
