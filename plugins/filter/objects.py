@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters that validate the Elasticsearch, RabbitMQ and S3 objects that an inventory and its files declare."""
+"""Filters that validate and complete the Elasticsearch, RabbitMQ and S3 objects of an inventory."""
 
 from __future__ import annotations
 
@@ -87,6 +87,23 @@ def elasticsearch_objects(
     return {name: body for (_, name), body in objects.items()}
 
 
+def elasticsearch_s3(buckets: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
+    """Return the `settings`, `keystore`, `repositories` and `cas` for one S3 client and repository per bucket."""
+    result: dict[str, Any] = {"settings": {}, "keystore": {}, "repositories": {}, "cas": []}
+    for name, bucket in buckets.items():
+        if not bucket:
+            continue
+        client = f"s3.client.{name}"
+        result["settings"] |= {f"{client}.{key}": bucket[key] for key in ("endpoint", "region")}
+        result["settings"][f"{client}.path_style_access"] = bucket["addressing"] == "path"
+        result["keystore"] |= {f"{client}.{key}": bucket[key] for key in ("access_key", "secret_key")}
+        # Objects stay below the 5 GB that a rollback of the bucket can copy.
+        settings = {"client": name, "bucket": bucket["bucket"], "base_path": bucket["path"][1:], "chunk_size": "1gb"}
+        result["repositories"][name] = {"type": "s3", "settings": settings}
+        result["cas"].append(bucket["ca"])
+    return result
+
+
 def rabbitmq_problem(
     vhosts: Mapping[str, Any],
     *,
@@ -121,6 +138,7 @@ class FilterModule:
         """Return the filters by name."""
         return {
             "elasticsearch_objects": elasticsearch_objects,
+            "elasticsearch_s3": elasticsearch_s3,
             "object_store_problems": declarations.find_problems,
             "rabbitmq_problem": rabbitmq_problem,
         }

@@ -68,6 +68,12 @@ elasticsearch_repositories: {}
 # Whether to also write snapshots to the bucket in site_offsite. Elasticsearch cannot encrypt them. Enabling this triggers a rolling restart.
 elasticsearch_offsite: false
 
+# A bucket of the site's object store to also write snapshots to, with the key object_store/elasticsearch. A change triggers a rolling restart.
+elasticsearch_object_store: ""
+
+# PEM certificates for the JVM to trust in addition to its own, such as the CA of an S3 endpoint. A change triggers a rolling restart.
+elasticsearch_trusted_ca: ""
+
 # Snapshot lifecycle management (SLM) policies by name, for snapshots in addition to the scheduled backups.
 elasticsearch_snapshot_lifecycles: {}
 

@@ -87,6 +87,16 @@ argument_specs:
           this triggers a rolling restart.
         type: bool
         default: false
+      elasticsearch_object_store:
+        description: A bucket of the site's object store to also write snapshots to, with the key object_store/elasticsearch.
+          A change triggers a rolling restart.
+        type: str
+        default: ''
+      elasticsearch_trusted_ca:
+        description: PEM certificates for the JVM to trust in addition to its own, such as the CA of an S3 endpoint. A change
+          triggers a rolling restart.
+        type: str
+        default: ''
       elasticsearch_snapshot_lifecycles:
         description: Snapshot lifecycle management (SLM) policies by name, for snapshots in addition to the scheduled backups.
         type: dict

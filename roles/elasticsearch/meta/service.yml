@@ -2,7 +2,7 @@
 # Service descriptor of Elasticsearch.
 tier: data
 kind: quorum
-after: [etcd]
+after: [etcd, object_store]
 ports:
   http: {number: 9200}
   transport: {number: 9300, closed: true}
@@ -34,6 +34,7 @@ types:
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/elasticsearch/]}
 connects: {etcd: client, object_store: s3}
+reads: [object_store/elasticsearch]
 packages: [elasticsearch]
 data: [/var/lib/elasticsearch/node.lock, /var/lib/elasticsearch/nodes/0/node.lock]
 logs:

@@ -7,10 +7,10 @@
     take_over: "{{ elasticsearch_rotation_take_over }}"
   when: __elasticsearch_rotating | length > 0
 
-# Members reload certificates and trusted CAs when the files change.
-- name: Update the certificates and trusted CAs
+# Members reload their certificates when the files change. A change to the keystore or to the JVM's truststore restarts one member at a time.
+- name: Update the certificates, the trusted CAs and the object store's key
   ansible.builtin.include_tasks: main.yml
-  when: __elasticsearch_renew_certificates
+  when: __elasticsearch_renew_certificates or __elasticsearch_renew_s3_key
 
 - name: Write the current credentials to the configuration files
   when: __elasticsearch_rotating | length > 0 and elasticsearch_rotation_phase in ['added', 'switched', 'retired']

@@ -38,6 +38,7 @@ __elasticsearch_files: >-
 __elasticsearch_own_files:
   /etc/elasticsearch/elasticsearch.yml: {mode: "0640", group: elasticsearch}
   /etc/elasticsearch/jvm.options.d/holdfast.options: {when: "{{ __elasticsearch_heap > 0 }}"}
+  /etc/elasticsearch/jvm.options.d/holdfast-truststore.options: {when: "{{ __elasticsearch_trusted | length > 0 }}"}
   # Reloaded on change, so adding or removing a member needs no restart.
   /etc/elasticsearch/unicast_hosts.txt: {effect: none}
   /etc/elasticsearch/users: {mode: "0640", group: elasticsearch, effect: none}
@@ -51,26 +52,28 @@ __elasticsearch_own_files:
   /etc/systemd/system/elasticsearch.service.d/*: {effect: none}
   /etc/holdfast/elasticsearch/keystore.json:
     {mode: "0600", content: "{{ __elasticsearch_keystore | to_json }}", when: "{{ __elasticsearch_keystore | length > 0 }}"}
+  /etc/holdfast/elasticsearch/trusted.crt: {content: "{{ __elasticsearch_trusted }}\n", when: "{{ __elasticsearch_trusted | length > 0 }}"}
 
-# The off-site bucket, as an S3 client of its own. Objects stay below the 5 GB that a rollback of the bucket can copy.
-__elasticsearch_bucket: "{{ lookup('holdfast.platform.offsite', 'elasticsearch') if elasticsearch_offsite | bool else {} }}"
-__elasticsearch_keystore: >-
-  {{ elasticsearch_keystore | combine(
-     {'s3.client.offsite.access_key': __elasticsearch_bucket.access_key, 's3.client.offsite.secret_key': __elasticsearch_bucket.secret_key}
-     if __elasticsearch_bucket else {}) }}
-__elasticsearch_offsite_settings:
-  s3.client.offsite.endpoint: "{{ __elasticsearch_bucket.endpoint }}"
-  s3.client.offsite.region: "{{ __elasticsearch_bucket.region }}"
-  s3.client.offsite.path_style_access: "{{ __elasticsearch_bucket.addressing == 'path' }}"
-__elasticsearch_offsite_repository:
-  offsite:
-    type: s3
-    settings: {client: offsite, bucket: "{{ __elasticsearch_bucket.bucket }}", base_path: "{{ __elasticsearch_bucket.path[1:] }}", chunk_size: 1gb}
+# The settings, keystore entries, repositories and CAs for the off-site bucket and the site's object store.
+__elasticsearch_s3: >-
+  {{ {'offsite': lookup('holdfast.platform.offsite', 'elasticsearch') if elasticsearch_offsite | bool else {},
+      'object_store': __elasticsearch_object_store if elasticsearch_object_store else {}} | holdfast.platform.elasticsearch_s3 }}
+__elasticsearch_s3_key: "{{ lookup('holdfast.platform.credentials', [{'secret': 'object_store/elasticsearch'}]) | first }}"
+__elasticsearch_object_store:
+  endpoint: "https://s3.{{ site_domain | default('internal') }}:{{ lookup('holdfast.platform.port', 'object_store', 's3') }}"
+  region: us-east-1
+  addressing: path
+  bucket: "{{ elasticsearch_object_store }}"
+  path: /elasticsearch
+  access_key: "{{ __elasticsearch_s3_key.user }}"
+  secret_key: "{{ __elasticsearch_s3_key.password }}"
+  ca: "{{ lookup('holdfast.platform.trusted_roots') }}"
+__elasticsearch_keystore: "{{ elasticsearch_keystore | combine(__elasticsearch_s3.keystore) }}"
+__elasticsearch_trusted: "{{ ([elasticsearch_trusted_ca] + __elasticsearch_s3.cas) | select | map('trim') | join('\n') }}"
 
 # Writable snapshot repositories, and the shared directories.
 __elasticsearch_repositories: >-
-  {{ (__elasticsearch_offsite_repository if __elasticsearch_bucket else {})
-  | combine(elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories')) }}
+  {{ __elasticsearch_s3.repositories | combine(elasticsearch_repositories | holdfast.platform.elasticsearch_objects('repositories')) }}
 __elasticsearch_backup_repositories: >-
   {{ __elasticsearch_repositories | dict2items | rejectattr('value.type', 'equalto', 'url')
   | reject('in', __elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
@@ -80,12 +83,12 @@ __elasticsearch_backups: "{{ __elasticsearch_backup_repositories | length > 0 }}
 __elasticsearch_shared: >-
   {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
 
-# The keystore sync and the backup timer run the collection's own module_utils, so hosts run the tested code.
+# The keystore sync, the truststore and the backup timer run the collection's own module_utils, so hosts run the tested code.
 __elasticsearch_libdir: /usr/local/lib/holdfast/elasticsearch
 __elasticsearch_run: >-
   /usr/bin/env PYTHONPATH={{ __elasticsearch_libdir }} python3 -B -m ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch
 __elasticsearch_modules: >-
-  {{ (['_elasticsearch/keystore', '_host/run']
+  {{ (['_elasticsearch/keystore', '_host/run'] + (['_elasticsearch/truststore'] if __elasticsearch_trusted else [])
       + (['_cluster/members', '_cluster/rest', '_backup/restic', '_elasticsearch/client', '_elasticsearch/snapshots'] if __elasticsearch_backups else []))
   | map('regex_replace', '^', __elasticsearch_libdir ~ '/ansible_collections/holdfast/platform/plugins/module_utils/')
   | map('regex_replace', '$', '.py') }}
@@ -114,7 +117,7 @@ __elasticsearch_masters: >-
 __elasticsearch_settings: >-
   {{ __elasticsearch_defaults | combine(
     {'path.repo': __elasticsearch_shared} if __elasticsearch_shared else {},
-    __elasticsearch_offsite_settings if __elasticsearch_bucket else {},
+    __elasticsearch_s3.settings,
     elasticsearch_settings | holdfast.platform.unreserved('elasticsearch_settings', __elasticsearch_reserved), __elasticsearch_reserved) }}
 # Detect a partitioned node within seconds instead of the default 33: first the followers detect the lost master, then the new master detects the old
 # one. A node that loses a master that the others still reach keeps following it.
@@ -160,6 +163,9 @@ __elasticsearch_renew_certificates: >-
   {{ (elasticsearch_rotation_phase in ['added', 'switched', 'retired']
       and lookup('holdfast.platform.rotating', 'pki', elasticsearch_rotation_phase) | length > 0)
   or (elasticsearch_rotation_phase == 'added' and elasticsearch_rotation_due | bool) }}
+__elasticsearch_renew_s3_key: >-
+  {{ elasticsearch_object_store is truthy and elasticsearch_rotation_phase == 'switched'
+  and 'object_store/elasticsearch' in lookup('holdfast.platform.rotating', 'object_store', 'switched') }}
 
 # Connection options for every module of this role.
 __elasticsearch_access:

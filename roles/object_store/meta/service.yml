@@ -29,6 +29,7 @@ flows:
 secrets:
   admin: {length: 40, rotation: alternate}        # the access key with which Holdfast manages buckets
   database: {length: 32, rotation: alternate}
+  elasticsearch: {length: 40, rotation: alternate}        # for a user `elasticsearch`, if the site declares one
   etcd: {length: 32, rotation: alternate}
   loki: {length: 40, rotation: alternate}         # for a user `loki`, if the site declares one
 certificates:

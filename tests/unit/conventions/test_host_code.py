@@ -20,6 +20,7 @@ ROOT = Path(__file__).parents[3]
 UTILS = ROOT / "plugins/module_utils"
 COLLECTION = "ansible_collections.holdfast.platform"
 PACKAGE = f"{COLLECTION}.plugins.module_utils."
+KEYSTORE = "_elasticsearch/keystore"
 HTTP_LIBRARIES = ("http.client", "urllib.request", "ansible.module_utils.urls", "requests", "urllib3")
 #: The files that may use an HTTP library, each with its reason.
 HTTP_USERS = {
@@ -81,8 +82,9 @@ def test_standalone_scripts_import_only_the_standard_library() -> None:
         ("logs", {}, ["_logs/keeping"]),
         ("postgresql", {"__postgresql_paired": False}, ["_postgresql/repo_files"]),
         ("postgresql", {"__postgresql_offsite": []}, ["_postgresql/fence"]),
-        ("elasticsearch", {"__elasticsearch_backups": False}, ["_elasticsearch/keystore"]),
-        ("elasticsearch", {"__elasticsearch_backups": True}, ["_elasticsearch/keystore", "_elasticsearch/snapshots"]),
+        ("elasticsearch", {"__elasticsearch_backups": False, "__elasticsearch_trusted": ""}, [KEYSTORE]),
+        ("elasticsearch", {"__elasticsearch_trusted": ""}, [KEYSTORE, "_elasticsearch/snapshots"]),
+        ("elasticsearch", {"__elasticsearch_backups": False}, [KEYSTORE, "_elasticsearch/truststore"]),
     ],
 )
 def test_role_installs_exactly_the_files_that_its_scripts_import(

@@ -22,6 +22,10 @@
       - failed: "{{ __elasticsearch_exclude | reject('match', '[^-, ][^, ]*$') | length > 0 or 'holdfast-verify' is match(__elasticsearch_excluded) }}"
         message: >-
           elasticsearch_backup_exclude: write index patterns without a leading minus, such as cache-*. None may match holdfast-verify, which tests each backup
+      - failed: "{{ elasticsearch_object_store is truthy and lookup('holdfast.platform.hosts', 'object_store') | length == 0 }}"
+        message: "elasticsearch_object_store: the site has no service object_store"
+      - failed: "{{ elasticsearch_trusted_ca is truthy and '-----BEGIN CERTIFICATE-----' not in elasticsearch_trusted_ca }}"
+        message: "elasticsearch_trusted_ca: write the PEM text, not a file name; the lookup `file` reads a file"
     __elasticsearch_excluded: >-
       ({{ __elasticsearch_exclude | map('replace', '.', '[.]') | map('replace', '+', '[+]') | map('replace', '*', '.*') | join('|') }})$
     __elasticsearch_problems: "{{ __elasticsearch_checks | selectattr('failed') | map(attribute='message') }}"

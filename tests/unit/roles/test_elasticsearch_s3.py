@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Elasticsearch's configuration for S3. The lab's server has no S3 module, so no scenario can load it."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.roles import evaluate_in_role, site
+
+pytestmark = pytest.mark.ansible
+
+OFFSITE = {"endpoint": "https://s3.example.org", "bucket": "far", "access_key": "id", "secret_key": "secret"}
+VALUES = {name: f"{{{{ __elasticsearch_{name} }}}}" for name in ("settings", "keystore", "repositories", "trusted")}
+
+
+def test_both_buckets_get_a_client_and_a_repository(tmp_path):
+    inventory = site("etcd", "postgresql", "object_store", "elasticsearch") | {"backups": False}
+    variables = {"elasticsearch_offsite": True, "site_offsite": OFFSITE, "elasticsearch_object_store": "near"}
+    roots = {"roots": "{{ lookup('holdfast.platform.trusted_roots') }}"}
+
+    values = evaluate_in_role(tmp_path, "elasticsearch", inventory, VALUES | roots, **variables)
+
+    assert {key: value for key, value in values["settings"].items() if key.startswith("s3.")} == {
+        "s3.client.offsite.endpoint": "https://s3.example.org",
+        "s3.client.offsite.region": "us-east-1",
+        "s3.client.offsite.path_style_access": True,
+        "s3.client.object_store.endpoint": "https://s3.north.example.org:8333",
+        "s3.client.object_store.region": "us-east-1",
+        "s3.client.object_store.path_style_access": True,
+    }
+    assert values["keystore"]["s3.client.offsite.secret_key"] == "secret"
+    assert values["keystore"]["s3.client.object_store.access_key"] == "elasticsearch_a"
+    locations = {
+        name: (one["settings"]["bucket"], one["settings"]["base_path"]) for name, one in values["repositories"].items()
+    }
+    assert locations == {"offsite": ("far", "north/elasticsearch"), "object_store": ("near", "elasticsearch")}
+    assert values["trusted"] == values["roots"].strip()
