@@ -18,5 +18,5 @@ pools:
     generate: {zones: [a, b, c], per_zone: 1, first: 11}        # data-a1 is 10.77.1.11
   app:
     tier: app
-    services: [backup_store, consul, rabbitmq]                  # one member each, to keep two sites small
+    services: [backup_store, consul, rabbitmq, elasticsearch]   # one member each, to keep two sites small
     generate: {zones: [c], per_zone: 1, first: 101}             # app-c1 is 10.77.3.101

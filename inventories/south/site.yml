@@ -18,5 +18,5 @@ pools:
     generate: {zones: [d, e, f], per_zone: 1, first: 11}        # data-d1 is 10.77.4.11
   app:
     tier: app
-    services: [backup_store, consul, rabbitmq]                  # one member each, to keep two sites small
+    services: [backup_store, consul, rabbitmq, elasticsearch]   # one member each, to keep two sites small
     generate: {zones: [f], per_zone: 1, first: 101}             # app-f1 is 10.77.6.101

@@ -8,7 +8,9 @@ DOCUMENTATION:
     - Each bucket gets an S3 client and a snapshot repository with its name.
   options:
     _input:
-      description: The buckets by name, as P(holdfast.platform.offsite#lookup) returns them. Empty ones are ignored.
+      description:
+        - The buckets by name, as P(holdfast.platform.offsite#lookup) returns them, optionally with C(readonly).
+        - Empty ones are ignored.
       type: dict
       required: true
   extends_documentation_fragment:

@@ -87,7 +87,7 @@ def elasticsearch_objects(
     return {name: body for (_, name), body in objects.items()}
 
 
-def elasticsearch_s3(buckets: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
+def elasticsearch_s3(buckets: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Return the `settings`, `keystore`, `repositories` and `cas` for one S3 client and repository per bucket."""
     result: dict[str, Any] = {"settings": {}, "keystore": {}, "repositories": {}, "cas": []}
     for name, bucket in buckets.items():
@@ -99,7 +99,8 @@ def elasticsearch_s3(buckets: Mapping[str, Mapping[str, str]]) -> dict[str, Any]
         result["keystore"] |= {f"{client}.{key}": bucket[key] for key in ("access_key", "secret_key")}
         # Objects stay below the 5 GB that a rollback of the bucket can copy.
         settings = {"client": name, "bucket": bucket["bucket"], "base_path": bucket["path"][1:], "chunk_size": "1gb"}
-        result["repositories"][name] = {"type": "s3", "settings": settings}
+        readonly = {"readonly": True} if bucket.get("readonly") else {}
+        result["repositories"][name] = {"type": "s3", "settings": settings | readonly}
         result["cas"].append(bucket["ca"])
     return result
 

@@ -28,7 +28,7 @@ options:
     choices: [import, record, inspect]
     required: true
   service:
-    description: A service with restic backups.
+    description: The service. With V(import), it must have restic backups.
     type: str
     required: true
   passphrase:
@@ -60,7 +60,6 @@ backup:
 """
 
 from collections.abc import Mapping
-from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -70,18 +69,16 @@ from ..module_utils._backup import bucket, restic, standby
 
 def perform(params: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     """Run the step. Raises BackupError or OSError."""
-    path = Path("/etc/holdfast/backup", params["service"], "settings.json")
-    if params["operation"] == "inspect" and not path.exists():
-        return {"changed": False, "backup": dict(standby.NEVER)}
-    settings = restic.load(str(path))
+    service = params["service"]
     if params["operation"] == "import":
+        settings = restic.load(f"/etc/holdfast/backup/{service}/settings.json")
         backup = standby.import_latest(settings, params["bucket"], params["passphrase"], check=check)
         return {"changed": bool(backup["imported"]), "backup": backup}
-    before = record = standby.read_record(settings)
+    before = record = standby.read_record(service)
     if params["operation"] == "record":
         record = {"id": params["backup"]["id"], "time": params["backup"]["time"], "pending": False}
     if record != before and not check:
-        standby.write_record(settings, record)
+        standby.write_record(service, record)
     return {"changed": record != before, "backup": record}
 
 

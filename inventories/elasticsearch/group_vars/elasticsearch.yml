@@ -11,9 +11,6 @@ base_repositories:
 elasticsearch_repositories:
   shared: {type: fs, settings: {location: /srv/shared/elasticsearch}}
 
-# An example of an S3 endpoint's CA. Its key was discarded.
-elasticsearch_trusted_ca: "{{ lookup('ansible.builtin.file', site_directory ~ '/files/storage-ca.crt') }}"
-
 # Three members share one machine's memory and kernel, which allows fewer memory maps than Elasticsearch requires.
 elasticsearch_heap: 512
 elasticsearch_settings: {node.store.allow_mmap: false}

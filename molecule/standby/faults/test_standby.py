@@ -67,17 +67,21 @@ def test_refresh_restores_the_other_services_on_the_standby_only(north: Site, so
     rabbitmq.api(north.client, "/queues/app/undeclared", "PUT", {"durable": True})
     access = "CONSUL_HTTP_ADDR=https://127.0.0.1:8501 CONSUL_CACERT=/etc/holdfast/ca.crt CONSUL_HTTP_TOKEN=$(cat)"
     north.lab.run(north.client, f"{access} consul kv put mark north", north.lab.secret("consul/management"))
-    north.runbook("--site north backup", "consul,rabbitmq,redis")
+    search_north, search_south = (services.load("elasticsearch", site.lab) for site in (north, south))
+    assert search_north.api(north.client, "/marks", "PUT", {"settings": {"number_of_replicas": 0}})
+    assert search_north.api(north.client, "/marks/_doc/north", "PUT", {"site": "north"})
+    north.runbook("--site north backup", "consul,elasticsearch,rabbitmq,redis")
 
     south.runbook("--site south refresh")
 
     assert redis.cli(redis.leader(), "get app:mark") == "north"
     assert rabbitmq.api(south.client, "/queues/app/undeclared?columns=name")
     assert consul.api(south.client, "kv/mark")[0]["Value"] == "bm9ydGg="
+    assert search_south.api(south.client, "/marks/_source/north") == {"site": "north"}
     assert source.cli(source.leader(), "set app:mark newer") == "OK"
     assert "north is not the standby" in north.holdfast("refresh")
     assert source.cli(source.leader(), "get app:mark") == "newer"
-    south.holdfast("verify", "consul,rabbitmq,redis,credentials")  # with this site's own passwords
+    south.holdfast("verify", "consul,elasticsearch,rabbitmq,redis,credentials")  # with this site's own passwords
 
 
 def test_standby_follows_switchovers_and_rotations(north: Site, south: Site) -> None:
@@ -116,7 +120,8 @@ def test_planned_failover_loses_nothing(north: Site, south: Site, bind: NameServ
     print(plan[plan.index("Site:") :], summary, f"{len(old.numbers)} writes, paused for {pause:.1f} s", sep="\n")
     assert old.numbers <= south.rows(old.run)
     assert pause < 60
-    assert re.search(r"redis: has north's backup of", plan)
+    assert "redis: has north's backup of" in plan
+    assert "elasticsearch: has north's backup of" in plan
     assert bind.resolve("shop") == [south.lab.address(south.client)]
     assert (tmp_path / "hook.log").read_text() == "south north\n"
     for site in (north, south):

@@ -18,27 +18,28 @@ from . import restic
 from .bucket import restic_repository
 from .restic import OFFSITE, BackupError, Settings
 
+STATE = Path(Settings.state)
 RECORD = "standby.json"
 NEVER: Mapping[str, Any] = {"id": "", "time": 0, "pending": False}
 
 
-def read_record(settings: Settings) -> dict[str, Any]:
+def read_record(service: str) -> dict[str, Any]:
     """Return the `id` and `time` of the last restored backup, and whether another restore is `pending`."""
     try:
-        return dict(json.loads((settings.home / RECORD).read_text(encoding="utf-8")))
+        return dict(json.loads((STATE / service / RECORD).read_text(encoding="utf-8")))
     except (OSError, ValueError):
         return dict(NEVER)
 
 
-def write_record(settings: Settings, record: Mapping[str, Any]) -> None:
+def write_record(service: str, record: Mapping[str, Any]) -> None:
     """Save the record, and export its time for Prometheus."""
-    metrics = Path(settings.state, "metrics", f"standby-{settings.service}.prom")
+    metrics = STATE / "metrics" / f"standby-{service}.prom"
     name = "holdfast_standby_restored_timestamp_seconds"
     lines = [f"# HELP {name} When the active site took the restored backup.", f"# TYPE {name} gauge"]
-    lines.append(f'{name}{{service="{settings.service}"}} {record["time"]:.0f}')
+    lines.append(f'{name}{{service="{service}"}} {record["time"]:.0f}')
     metrics.parent.mkdir(parents=True, exist_ok=True)
-    settings.home.mkdir(mode=0o700, exist_ok=True)
-    durable.write(settings.home / RECORD, json.dumps(record) + "\n")
+    (STATE / service).mkdir(mode=0o700, exist_ok=True)
+    durable.write(STATE / service / RECORD, json.dumps(record) + "\n")
     durable.write(metrics, "\n".join(lines) + "\n", 0o644)
 
 
@@ -48,7 +49,7 @@ def import_latest(settings: Settings, bucket: Mapping[str, str], passphrase: str
     Returns its `id` and `time` at the other site, and its ID here as `imported`. That is empty if the backup was
     already restored, and in check mode. Raises BackupError.
     """
-    record = read_record(settings)
+    record = read_record(settings.service)
     with tempfile.TemporaryDirectory(dir="/run") as private:
         Path(private, "passphrase").write_text(passphrase, encoding="utf-8")
         Path(private, "ca.crt").write_text(bucket["ca"], encoding="utf-8")
@@ -69,7 +70,7 @@ def import_latest(settings: Settings, bucket: Mapping[str, str], passphrase: str
                 result["imported"] = _upload(settings)
             finally:
                 shutil.rmtree(directory, ignore_errors=True)  # it is not encrypted
-    write_record(settings, {**record, "pending": True})
+    write_record(settings.service, {**record, "pending": True})
     return result
 
 

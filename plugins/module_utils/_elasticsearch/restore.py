@@ -136,7 +136,7 @@ def missing(shards: Sequence[Mapping[str, Any]], names: Sequence[str]) -> tuple[
     return waiting, any(state == "INITIALIZING" for _, state in rows)
 
 
-def _unavailable(client: Client, names: Sequence[str], seconds: float) -> list[str]:
+def unavailable(client: Client, names: Sequence[str], seconds: float) -> list[str]:
     """Wait for indices, and return those still unavailable once no shard has been recovering for `seconds`."""
     since = time.monotonic()
     while True:
@@ -167,7 +167,7 @@ def _start(client: Client, copy: StoredBackup, planned: Plan, prefix: str) -> No
 
 
 def _await(client: Client, names: Sequence[str]) -> None:
-    if pending := _unavailable(client, names, RECOVERY_START_TIMEOUT):
+    if pending := unavailable(client, names, RECOVERY_START_TIMEOUT):
         raise Failed(
             f"{len(pending)} of {len(names)} indices were not restored: {abbreviate(pending)}. GET "
             "_cluster/allocation/explain gives the reason. Delete them before you restore again"
@@ -187,7 +187,7 @@ def restore(client: Client, snapshot: Snapshot, found: Plan, prefix: str) -> int
         accounts.reapply(client, saved)
     _await(client, names)
     # An interrupted restore, or the loss of a member, leaves indices that exist and cannot be read.
-    if broken := _unavailable(client, found.left, 10):
+    if broken := unavailable(client, found.left, 10):
         raise Failed(
             f"{len(names)} indices were restored, but not {abbreviate(broken)}: the cluster has them with unassigned "
             "primary shards. Start the members that hold them, or delete them and restore again"

@@ -171,6 +171,14 @@ elasticsearch_remove_member: "{{ remove_host | default('') }}"
 # Timeout for relocating the member's shards, such as 10h; a bare number is in seconds.
 elasticsearch_remove_drain: 3600
 
+# Standby site
+# ------------
+# The `readonly` repository with the other site's snapshots. With `elasticsearch_offsite`, the default is that site's off-site bucket.
+elasticsearch_standby_repository: ""
+
+# Patterns of the indices and data streams that `holdfast refresh` replaces. The site's own logs and traces are never replaced.
+elasticsearch_standby_indices: ["*"]
+
 # Rotation
 # --------
 # Rotation phase to run. playbooks/rotate.yml sets it.

@@ -244,6 +244,18 @@ argument_specs:
         description: Timeout for relocating the member's shards, such as 10h; a bare number is in seconds.
         type: raw
         default: 3600
+      elasticsearch_standby_repository:
+        description: The `readonly` repository with the other site's snapshots. With `elasticsearch_offsite`, the default is
+          that site's off-site bucket.
+        type: str
+        default: ''
+      elasticsearch_standby_indices:
+        description: Patterns of the indices and data streams that `holdfast refresh` replaces. The site's own logs and traces
+          are never replaced.
+        type: list
+        elements: str
+        default:
+          - '*'
       elasticsearch_rotation_phase:
         description: Rotation phase to run. playbooks/rotate.yml sets it.
         type: str
@@ -304,4 +316,8 @@ argument_specs:
   drill:
     short_description: Test the latest backup of an Elasticsearch cluster
     description: Takes the variables of the main entry point. Restores to a hidden index, and deletes it.
+    options: {}
+  refresh:
+    short_description: Replace a standby's application indices with those of the active site
+    description: Takes the variables of the main entry point. Run it with playbooks/refresh.yml, which checks that the site is the standby.
     options: {}

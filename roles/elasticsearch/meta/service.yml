@@ -35,6 +35,7 @@ uses:
   etcd: {secret: etcd, prefixes: [/holdfast/elasticsearch/]}
 connects: {etcd: client, object_store: s3}
 reads: [object_store/elasticsearch]
+standby: {method: restore}
 packages: [elasticsearch]
 data: [/var/lib/elasticsearch/node.lock, /var/lib/elasticsearch/nodes/0/node.lock]
 logs:
@@ -45,5 +46,5 @@ connect:
   ports: [http]
   users: elasticsearch_users
   example: [curl, --cacert, "{ca}", --user, "{user}", "https://{host}:{port}/"]
-operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill]
+operations: [main, verify, backup, prepare, restore, rotate, upgrade, remove, drill, refresh]
 title: Elasticsearch

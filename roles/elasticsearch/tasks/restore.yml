@@ -23,7 +23,7 @@
     - name: Read the snapshots
       holdfast.platform.elasticsearch_snapshot:
         operation: list
-        repositories: "{{ __elasticsearch_repositories | list }}"
+        repositories: "{{ __elasticsearch_restore_repositories }}"
         indices: "{{ elasticsearch_restore_indices }}"
       module_defaults:
         holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_access }}"
@@ -36,7 +36,7 @@
 - name: Restore the snapshot
   holdfast.platform.elasticsearch_snapshot:
     operation: restore
-    repositories: "{{ __elasticsearch_repositories | list }}"
+    repositories: "{{ __elasticsearch_restore_repositories }}"
     snapshot: "{{ elasticsearch_restore_time }}"
     cluster: "{{ elasticsearch_restore_cluster }}"
     indices: "{{ elasticsearch_restore_indices }}"

@@ -54,10 +54,14 @@ __elasticsearch_own_files:
     {mode: "0600", content: "{{ __elasticsearch_keystore | to_json }}", when: "{{ __elasticsearch_keystore | length > 0 }}"}
   /etc/holdfast/elasticsearch/trusted.crt: {content: "{{ __elasticsearch_trusted }}\n", when: "{{ __elasticsearch_trusted | length > 0 }}"}
 
-# The settings, keystore entries, repositories and CAs for the off-site bucket and the site's object store.
+# The settings, keystore entries, repositories and CAs for the off-site buckets of both sites, and for the site's object store.
 __elasticsearch_s3: >-
   {{ {'offsite': lookup('holdfast.platform.offsite', 'elasticsearch') if elasticsearch_offsite | bool else {},
+      'peer': __elasticsearch_peer and __elasticsearch_peer | combine({'path': '/' ~ __elasticsearch_peer.prefix ~ '/elasticsearch', 'readonly': true}),
       'object_store': __elasticsearch_object_store if elasticsearch_object_store else {}} | holdfast.platform.elasticsearch_s3 }}
+__elasticsearch_peer: >-
+  {{ lookup('holdfast.platform.peer', 'offsite') if site_peer is defined and elasticsearch_offsite | bool and not elasticsearch_standby_repository else {} }}
+__elasticsearch_standby_repository: "{{ 'peer' if __elasticsearch_peer else elasticsearch_standby_repository }}"
 __elasticsearch_s3_key: "{{ lookup('holdfast.platform.credentials', [{'secret': 'object_store/elasticsearch'}]) | first }}"
 __elasticsearch_object_store:
   endpoint: "https://s3.{{ site_domain | default('internal') }}:{{ lookup('holdfast.platform.port', 'object_store', 's3') }}"
@@ -79,6 +83,7 @@ __elasticsearch_backup_repositories: >-
   | reject('in', __elasticsearch_repositories | dict2items | selectattr('value.settings.readonly', 'defined')
                  | selectattr('value.settings.readonly', 'in', [true, 'true']))
   | map(attribute='key') | sort }}
+__elasticsearch_restore_repositories: "{{ __elasticsearch_repositories | reject('eq', __elasticsearch_standby_repository) }}"
 __elasticsearch_backups: "{{ __elasticsearch_backup_repositories | length > 0 }}"
 __elasticsearch_shared: >-
   {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}

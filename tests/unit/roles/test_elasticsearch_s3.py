@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from tests.roles import evaluate_in_role, site
@@ -13,6 +15,24 @@ pytestmark = pytest.mark.ansible
 
 OFFSITE = {"endpoint": "https://s3.example.org", "bucket": "far", "access_key": "id", "secret_key": "secret"}
 VALUES = {name: f"{{{{ __elasticsearch_{name} }}}}" for name in ("settings", "keystore", "repositories", "trusted")}
+
+
+def test_standby_reads_the_other_bucket_but_never_restores_from_it(tmp_path):
+    other = site("etcd", "postgresql") | {"standby": "inventory", "backups": False}
+    (tmp_path / "north/group_vars").mkdir(parents=True)
+    (tmp_path / "north/site.yml").write_text(json.dumps(other).replace('"db', '"far').replace(".11", ".12"))
+    (tmp_path / "north/group_vars/all.yml").write_text(json.dumps({"site_offsite": OFFSITE}))
+    inventory = site("etcd", "postgresql", "elasticsearch") | {"name": "south", "standby_of": "north", "backups": False}
+    names = ("repositories", "backup_repositories", "restore_repositories", "standby_repository")
+    wanted = {name: f"{{{{ __elasticsearch_{name} }}}}" for name in names}
+
+    values = evaluate_in_role(
+        tmp_path, "elasticsearch", inventory, wanted, elasticsearch_offsite=True, site_offsite=OFFSITE
+    )
+
+    peer = values["repositories"][values["standby_repository"]]["settings"]
+    assert (peer["base_path"], peer["readonly"]) == ("north/elasticsearch", True)
+    assert values["backup_repositories"] == values["restore_repositories"] == ["offsite"]
 
 
 def test_both_buckets_get_a_client_and_a_repository(tmp_path):

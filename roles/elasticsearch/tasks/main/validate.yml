@@ -26,6 +26,10 @@
         message: "elasticsearch_object_store: the site has no service object_store"
       - failed: "{{ elasticsearch_trusted_ca is truthy and '-----BEGIN CERTIFICATE-----' not in elasticsearch_trusted_ca }}"
         message: "elasticsearch_trusted_ca: write the PEM text, not a file name; the lookup `file` reads a file"
+      - failed: >-
+          {{ elasticsearch_standby_repository is truthy
+          and elasticsearch_standby_repository not in __elasticsearch_repositories | difference(__elasticsearch_backup_repositories) }}
+        message: "elasticsearch_standby_repository: name a repository in elasticsearch_repositories that has `readonly: true`"
     __elasticsearch_excluded: >-
       ({{ __elasticsearch_exclude | map('replace', '.', '[.]') | map('replace', '+', '[+]') | map('replace', '*', '.*') | join('|') }})$
     __elasticsearch_problems: "{{ __elasticsearch_checks | selectattr('failed') | map(attribute='message') }}"
