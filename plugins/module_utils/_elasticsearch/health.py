@@ -8,11 +8,12 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from .._cluster.members import path
 from .._host.run import Failed
-from .client import CLUSTER_TIMEOUT, Client, View
+from .client import CLUSTER_TIMEOUT, Client, View, ignore_status
 from .plan import ALLOCATION, EXCLUDED, REMOVAL_MARKER
 from .versions import unreadable
 
@@ -144,6 +145,10 @@ def probe(client: Client, members: Sequence[str], *, replicated: bool = True) ->
         copies = min(2, len(members)) if replicated else 1
         endpoint = f"{path(INDEX, '_doc', writer)}?refresh=true&wait_for_active_shards={copies}&timeout=20s"
         try:
+            if len(client.urls) == 1:  # the default replica would stay unassigned
+                with ignore_status(HTTPStatus.BAD_REQUEST):  # the index exists
+                    index = {"settings": {"auto_expand_replicas": "0-1"}}
+                    client.request_member(writer, path(INDEX), method="PUT", body=index, seconds=CLUSTER_TIMEOUT)
             client.request_member(writer, endpoint, method="PUT", body={"written": timestamp}, seconds=CLUSTER_TIMEOUT)
             query = {"query": {"ids": {"values": [writer]}}}
             hits = client.request_member(reader, f"{path(INDEX)}/_search", method="POST", body=query)["hits"]["hits"]
