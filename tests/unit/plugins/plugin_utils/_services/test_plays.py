@@ -62,7 +62,7 @@ def test_restore_requires_an_explicit_service():
 def test_service_without_an_inventory_group_gets_no_play() -> None:
     """An ordinary inventory has no groups for unused services or for services that run on every host."""
     plays = yaml.safe_load(services_plays.text("main", CATALOGUE, groups=["all", "etcd"]))
-    assert [play["name"] for play in plays] == ["Base", "Etcd", "Credentials", "Node exporter"]
+    assert [play["name"] for play in plays] == ["Base", "Etcd", "Node exporter", "Credentials"]
 
 
 @pytest.mark.ansible
