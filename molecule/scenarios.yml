@@ -23,7 +23,7 @@ scenarios:
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
-  object_store: {minutes: 13, mirror: [seaweedfs]}
+  object_store: {minutes: 17, mirror: [seaweedfs]}
   operations: {minutes: 11, mirror: *full}
   operations_maintenance: {minutes: 16, mirror: *full}
   postgresql: {minutes: 15}
