@@ -1,1 +1,0 @@
-../../../elasticsearch/group_vars/elasticsearch.yml
