@@ -87,6 +87,8 @@ __elasticsearch_restore_repositories: "{{ __elasticsearch_repositories | reject(
 __elasticsearch_backups: "{{ __elasticsearch_backup_repositories | length > 0 }}"
 __elasticsearch_shared: >-
   {{ __elasticsearch_repositories.values() | selectattr('type', 'equalto', 'fs') | map(attribute='settings.location') | select('match', '/') | unique | sort }}
+__elasticsearch_own_shared: >-
+  {{ __elasticsearch_shared | reject('eq', __elasticsearch_repositories[__elasticsearch_standby_repository].settings.location | default('')) }}
 
 # The keystore sync, the truststore and the backup timer run the collection's own module_utils, so hosts run the tested code.
 __elasticsearch_libdir: /usr/local/lib/holdfast/elasticsearch

@@ -11,11 +11,11 @@
 - name: Refuse to bootstrap if snapshots of a previous cluster exist
   holdfast.platform.elasticsearch_snapshot:
     operation: assert_empty
-    directories: "{{ __elasticsearch_shared }}"
+    directories: "{{ __elasticsearch_own_shared }}"
     confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   module_defaults:
     holdfast.platform.elasticsearch_snapshot: "{{ __elasticsearch_access }}"
-  when: __elasticsearch_shared | length > 0 and not __elasticsearch_restoring | default(false)
+  when: __elasticsearch_own_shared | length > 0 and not __elasticsearch_restoring | default(false)
   any_errors_fatal: true
 
 - name: Bootstrap the master-eligible members
