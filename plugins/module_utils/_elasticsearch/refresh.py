@@ -23,6 +23,8 @@ from .guard import abbreviate
 
 #: The snapshot that an index was refreshed from. No node has this attribute, so the setting has no effect.
 MARKER = "index.routing.allocation.exclude.holdfast_refresh"
+#: Seconds to wait for a snapshot of the standby, during which no index can be closed or deleted.
+SNAPSHOT_TIMEOUT = 3600
 
 
 @dataclass(frozen=True)
@@ -117,6 +119,8 @@ def prepare(client: Client, snapshot: Snapshot, patterns: Sequence[str]) -> Plan
 
 def apply(client: Client, snapshot: Snapshot, patterns: Sequence[str], planned: Plan) -> None:
     """Run a plan, and wait until the indices can be read. Safe to rerun with a new plan. Raises Failed."""
+    if until(lambda: "running" if read(client, "/_snapshot/_status")["snapshots"] else "", SNAPSHOT_TIMEOUT, 5):
+        raise Failed(f"a snapshot of this cluster is still running after {SNAPSHOT_TIMEOUT} s")
     local, _ = read_local(client, patterns)
     for name in (name for name in planned.delete if name in local):
         endpoint = path(name) if local[name].shards else path("_data_stream", name)

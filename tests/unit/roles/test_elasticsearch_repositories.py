@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Elasticsearch's configuration for S3. The lab's server has no S3 module, so no scenario can load it."""
+"""Elasticsearch's snapshot repositories. The lab's server has no S3 module, so no scenario can use a bucket."""
 
 from __future__ import annotations
 
@@ -57,3 +57,11 @@ def test_both_buckets_get_a_client_and_a_repository(tmp_path):
     }
     assert locations == {"offsite": ("far", "north/elasticsearch"), "object_store": ("near", "elasticsearch")}
     assert values["trusted"] == values["roots"].strip()
+
+
+@pytest.mark.parametrize(("standby", "checked"), [("", ["/srv/other", "/srv/own"]), ("other", ["/srv/own"])])
+def test_snapshots_of_the_other_site_do_not_prevent_a_bootstrap(tmp_path, standby, checked):
+    repositories = {name: {"type": "fs", "settings": {"location": f"/srv/{name}"}} for name in ("own", "other")}
+    variables = {"elasticsearch_repositories": repositories, "elasticsearch_standby_repository": standby}
+    inventory, wanted = site("etcd", "elasticsearch") | {"backups": False}, {"own": "{{ __elasticsearch_own_shared }}"}
+    assert evaluate_in_role(tmp_path, "elasticsearch", inventory, wanted, **variables) == {"own": checked}
