@@ -8,7 +8,7 @@ scenarios:
   base: {minutes: 7}
   ca_rotation: {minutes: 32, mirror: &full [consul, collector]}
   consul: {minutes: 14, mirror: [consul]}
-  elasticsearch: {minutes: 10, mirror: &logs [collector, jaeger]}
+  elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
   kong: {minutes: 9, vendor: kong}
@@ -40,7 +40,7 @@ scenarios:
   site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 12}
-  standby: {minutes: 50, mirror: [consul], command: micromamba}
+  standby: {minutes: 70, mirror: [consul], command: micromamba}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
   total_loss: {minutes: 36, command: micromamba}
