@@ -32,7 +32,7 @@ scenarios:
   prometheus: {minutes: 13}
   rabbitmq: {minutes: 13}
   reboot: {minutes: 22, mirror: *full}
-  redis: {minutes: 6}
+  redis: {minutes: 12}
   rotation: {minutes: 15}
   rotation_lost_host: {minutes: 13}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
