@@ -81,6 +81,8 @@ options:
         V(login) defaults to true if there is a password. V(member_of) is a list, and V(settings) is a mapping.
         V(connection_limit) defaults to -1. V(valid_until) is a timestamp such as V(2027-01-31T12:00:00Z). V(inherit)
         defaults to true. V(superuser), V(createdb), V(createrole), V(replication) and V(bypassrls) default to false.
+      - V(admin_of) is like V(member_of), but the role may also grant those memberships. With V(createrole), it then
+        keeps the right to drop the roles that it creates.
       - V(state=absent) revokes all privileges from a role and drops it. This is refused while the role owns objects.
     type: dict
     default: {}

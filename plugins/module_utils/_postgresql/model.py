@@ -69,13 +69,17 @@ class Attributes:
 
 @dataclass(frozen=True)
 class Role:
-    """A desired role. A `password` of None is unmanaged; list-valued `settings` are tuples of names."""
+    """A desired role. A `password` of None is unmanaged; list-valued `settings` are tuples of names.
+
+    admin_of: the groups of `member_of` that the role may grant to others.
+    """
 
     name: str
     attributes: Attributes = field(default_factory=Attributes)
     password: str | None = field(default=None, repr=False)
     member_of: frozenset[str] = frozenset()
     settings: Mapping[str, str | tuple[str, ...]] = field(default_factory=dict)
+    admin_of: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True)
@@ -254,7 +258,7 @@ _DATABASE_KEYS = (
     "schemas",
     "extensions",
 )
-_ROLE_KEYS = ("state", *FLAGS, "connection_limit", "valid_until", "password", "member_of", "settings")
+_ROLE_KEYS = ("state", *FLAGS, "connection_limit", "valid_until", "password", "member_of", "admin_of", "settings")
 # The key is `objects` because a bare `on` is a boolean in YAML 1.1.
 _GRANT_KEYS = ("role", "database", "schema", "privileges", "objects", "names", "default")
 _SETTING = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)*")
@@ -429,14 +433,16 @@ def _role(name: str, reader: _Reader) -> Role:
     if password is not None and re.fullmatch(r"md5[0-9a-f]{32}", password):
         reader.problem("password", "is an MD5 hash; use the plaintext password or a SCRAM-SHA-256 verifier")
     flags = {key: reader.flag(key, {"inherit": True, "login": password is not None}.get(key, False)) for key in FLAGS}
+    admin_of = reader.names("admin_of")
     return Role(
         name=name,
         attributes=Attributes(
             **flags, connection_limit=reader.limit("connection_limit"), valid_until=_valid_until(reader)
         ),
         password=password,
-        member_of=reader.names("member_of"),
+        member_of=reader.names("member_of") | admin_of,
         settings=_settings(reader),
+        admin_of=admin_of,
     )
 
 

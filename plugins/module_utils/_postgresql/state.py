@@ -297,10 +297,21 @@ def _inheritance(role: Role, actual: ActualRole) -> Iterator[Statement]:
             yield plain(f"GRANT {ident(group)} TO {ident(role.name)} WITH {option} GRANTED BY {ident(grantor)}")
 
 
+def _options(actual: ActualRole, group: str) -> frozenset[str]:
+    """Return the options of a membership, from all of its grantors."""
+    return frozenset[str]().union(*actual.member_of.get(group, {}).values())
+
+
 def _memberships(server: Server, role: Role, actual: ActualRole) -> Iterator[Statement]:
     for group in sorted(role.member_of - actual.member_of.keys()):
         yield plain(f"GRANT {ident(group)} TO {ident(role.name)}")
+    for group in sorted(role.admin_of):
+        if "ADMIN" not in _options(actual, group):
+            yield plain(f"GRANT {ident(group)} TO {ident(role.name)} WITH ADMIN OPTION")
     for group in sorted(actual.member_of.keys() - role.member_of):
+        # Since PostgreSQL 16, a role gets this membership in each role that it creates, and needs it to drop that role.
+        if role.admin_of and role.attributes.createrole and _options(actual, group) == {"ADMIN"}:
+            continue
         yield from revoke_granted_by(server, role.name, group)
         for grantor in sorted(actual.member_of[group]):
             by = f" GRANTED BY {ident(grantor)}" if server.version >= GRANTED_BY_SINCE else ""

@@ -41,7 +41,7 @@ login: {port: leader}
 inputs:
   postgresql_roles:
     {state: str, secret: str, own: bool, password: str, login: bool, inherit: bool, superuser: bool, createdb: bool, createrole: bool, replication: bool,
-     bypassrls: bool, connection_limit: int, valid_until: str, member_of: list, settings: dict}
+     bypassrls: bool, connection_limit: int, valid_until: str, member_of: list, admin_of: list, settings: dict}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/postgresql/], forget: [/holdfast/postgresql/*/sync, /holdfast/postgresql/*/failover]}
 connects: {etcd: client}

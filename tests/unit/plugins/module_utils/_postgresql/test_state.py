@@ -253,6 +253,21 @@ def test_memberships_before_16_have_no_grantor() -> None:
     assert _sql(replace(server, roles={**server.roles, "r": actual}), _desired(None, {})) == ['REVOKE "d" FROM "r"']
 
 
+@pytest.mark.parametrize(
+    ("declared", "statements"),
+    [
+        ({"admin_of": ["d"]}, ['GRANT "d" TO "r" WITH ADMIN OPTION']),
+        ({"member_of": ["d"]}, ['REVOKE "temporary" FROM "r" GRANTED BY "postgres"']),
+    ],
+)
+def test_an_administrator_of_groups_keeps_the_roles_that_it_created(declared, statements) -> None:
+    server = _server()
+    groups = {"d": {"postgres": frozenset({"INHERIT", "SET"})}, "temporary": {"postgres": frozenset({"ADMIN"})}}
+    actual = ActualRole(Attributes(createrole=True), member_of=groups)
+    desired = _desired(None, {"createrole": True, **declared})
+    assert _sql(replace(server, roles={**server.roles, "r": actual}), desired) == statements
+
+
 def test_an_undeclared_role_is_left_alone() -> None:
     server = _server()
     other = ActualRole(Attributes(superuser=True), settings={"x": "1"}, member_of=_granted("postgres"))
