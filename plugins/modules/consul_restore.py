@@ -96,9 +96,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._backup import restic
+from ..module_utils._backup import lineage, restic
 from ..module_utils._cluster.host_lock import restore_lock
-from ..module_utils._consul import bootstrap, credentials, lineage
+from ..module_utils._consul import bootstrap, credentials
 from ..module_utils._consul import restore as rules
 from ..module_utils._consul.client import ACCESS
 from ..module_utils._consul.cluster import Access
@@ -107,18 +107,6 @@ from ..module_utils._consul.snapshot import SNAPSHOT
 from ..module_utils._host.run import Failed, run
 
 COUNTS = ("keys", "services", "tokens_kept", "tokens_returned")
-
-
-def refuse_ambiguity(settings: restic.Settings) -> None:
-    """Raise Failed if the reachable repositories contain backups of more than one cluster."""
-    listed = [listing for listing in restic.list_all_backups(settings).values() if not isinstance(listing, str)]
-    backups = [backup for listing in listed for backup in listing]
-
-    def describe(backup: restic.StoredBackup) -> dict[str, Any]:
-        return dict(restic.read_manifest(settings, backup)["figures"])
-
-    if reason := lineage.ambiguity(backups, describe):
-        raise Failed(f"Nothing was restored: {reason}")
 
 
 def restore_backup(module: AnsibleModule, place: Path, aside: Path) -> dict[str, Any]:
@@ -169,7 +157,7 @@ def main() -> None:
         with restore_lock("consul"):
             if params["state"] == "prepared":
                 if not params["named"]:
-                    refuse_ambiguity(settings)
+                    lineage.refuse_ambiguity(settings, "keys")
                 manifest = restic.fetch(settings, backup, directory)
                 run(["/usr/local/bin/consul", "snapshot", "inspect", str(directory / SNAPSHOT)])
                 module.exit_json(changed=False, statistics=manifest["figures"])

@@ -12,14 +12,30 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from .._backup.restic import StoredBackup
+from .._host.run import Failed
+from . import restic
+from .restic import StoredBackup
 
 
-def ambiguity(backups: Sequence[StoredBackup], describe: Callable[[StoredBackup], Mapping[str, Any]]) -> str:
+def refuse_ambiguity(settings: restic.Settings, counted: str) -> None:
+    """Raise Failed if the reachable repositories contain backups of more than one cluster. counted: see `ambiguity`."""
+    listed = [listing for listing in restic.list_all_backups(settings).values() if not isinstance(listing, str)]
+    backups = [backup for listing in listed for backup in listing]
+
+    def describe(backup: StoredBackup) -> dict[str, Any]:
+        return dict(restic.read_manifest(settings, backup)["figures"])
+
+    if reason := ambiguity(settings.service, counted, backups, describe):
+        raise Failed(f"Nothing was restored: {reason}")
+
+
+def ambiguity(
+    service: str, counted: str, backups: Sequence[StoredBackup], describe: Callable[[StoredBackup], Mapping[str, Any]]
+) -> str:
     """Return the reason why a backup must be selected explicitly; empty if all backups are from one cluster.
 
     `describe` returns the `figures` of a backup's manifest, and is slow. Older backups have no cluster ID; for those, a
-    drop in the Raft index indicates a new cluster.
+    drop in the Raft index indicates a new cluster. counted: the statistic to show for each.
     """
     ordered, metadata = sorted(backups, key=lambda backup: backup.time), cache(describe)
     if len(ordered) < 2:  # noqa: PLR2004 - nothing to choose from
@@ -36,8 +52,9 @@ def ambiguity(backups: Sequence[StoredBackup], describe: Callable[[StoredBackup]
     have_ids = cluster and metadata(previous).get("cluster")
     if not have_ids and metadata(previous)["index"] <= metadata(ordered[low])["index"]:
         return ""
+    sizes = [f"{backup}, with {metadata(backup)[counted]} {counted}" for backup in (newest, previous)]
     return (
-        f"there are backups of more than one Consul cluster. The latest is {newest}, with {metadata(newest)['keys']} "
-        f"keys. The last of the previous cluster is {previous}, with {metadata(previous)['keys']} keys. Select one to "
-        f"restore, for example with -e consul_restore_time={previous.id[:8]} (holdfast: --to {previous.id[:8]})"
+        f"there are backups of more than one {service.capitalize()} cluster. The latest is {sizes[0]}. The last of "
+        f"the previous cluster is {sizes[1]}. Select one to restore, for example with "
+        f"-e {service}_restore_time={previous.id[:8]} (holdfast: --to {previous.id[:8]})"
     )

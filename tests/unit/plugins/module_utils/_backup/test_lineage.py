@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.holdfast.platform.plugins.module_utils._backup.lineage import ambiguity
 from ansible_collections.holdfast.platform.plugins.module_utils._backup.restic import StoredBackup
-from ansible_collections.holdfast.platform.plugins.module_utils._consul.lineage import ambiguity
 
 
 @pytest.mark.parametrize(
@@ -32,5 +32,5 @@ def test_backups_from_two_clusters_are_reported_as_ambiguous(
     metadata = [
         {"index": i, "keys": 1} | ({} if c == "-" else {"cluster": c}) for c, i in zip(clusters, indices, strict=True)
     ]
-    reason = ambiguity(backups[::-1], lambda backup: metadata[int(backup.time)])
-    assert f"--to {str(previous) * 8}" in reason if previous is not None else reason == ""
+    reason = ambiguity("consul", "keys", backups[::-1], lambda backup: metadata[int(backup.time)])
+    assert f"-e consul_restore_time={str(previous) * 8}" in reason if previous is not None else reason == ""
