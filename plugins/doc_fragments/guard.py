@@ -61,7 +61,7 @@ options:
             type: str
             default: ""
           password:
-            description: The user's password. For Consul, a management token.
+            description: The user's password. For Consul, a management token. For Vault, a secret ID.
             type: str
             default: ""
       lock:
@@ -110,6 +110,11 @@ options:
           - For the object store, the ports of each member's C(volume), C(filer) and C(s3) servers.
         type: dict
         default: {}
+      unseal_keys:
+        description: For Vault, the sets of key shares that may unseal a member, each as one space-separated string.
+        type: list
+        elements: str
+        default: []
       program:
         description:
           - For V(replicas), a check command that the service provides on this member. It prints one line per reason

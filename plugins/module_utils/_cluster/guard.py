@@ -101,6 +101,20 @@ class HasPendingEffects(Protocol):
         """Map each affected unit to reload or restart."""
 
 
+@runtime_checkable
+class Activating(Protocol):
+    """An adapter whose members need one more step after each start, such as being unsealed."""
+
+    def activate(self, name: str) -> None:
+        """Take that step if the member is waiting for it. Raises Failed."""
+
+
+def activate(adapter: Adapter, name: str) -> None:
+    """Complete the start of a member. Raises Failed."""
+    if isinstance(adapter, Activating):
+        adapter.activate(name)
+
+
 def wait_until_stoppable(
     adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, transient_timeout: float = GRACE_PERIOD
 ) -> State:
@@ -215,6 +229,8 @@ def stop(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], c
     if adapter.load().down(request.name):
         with lock.starting() if request.returns else nullcontext():
             act()
+            if request.returns:
+                activate(adapter, request.name)
         return ""
     successor = ""
     with lock:
@@ -231,5 +247,6 @@ def stop(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], c
         with adapter.away(request.name, returns=request.returns) if isinstance(adapter, Preparing) else nullcontext():
             act()
         if request.returns:
+            activate(adapter, request.name)
             wait_for_sync(adapter, request.name, state, request.timeout, clock)
     return successor

@@ -36,6 +36,7 @@ OPTION: dict[str, Any] = {
         "cluster": {"type": "str", "default": ""},
         "zones": {"type": "dict", "default": {}},
         "servers": {"type": "dict", "default": {}},
+        "unseal_keys": {"type": "list", "elements": "str", "default": [], "no_log": True},
         "program": {"type": "list", "elements": "str", "default": []},
     },
 }

@@ -99,6 +99,8 @@ def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], servi
         starts = any(step.verb == "start" and step.unit in adapter.units for step in steps)
         with lock.starting() if starts else nullcontext():
             apply_steps(params, steps)
+            if starts:
+                guard.activate(adapter, params["guard"]["name"])
         return ""
     # Start stopped units before the guard check: the cluster may need them to tolerate stopping the others.
     remaining = [step for step in steps if step.verb not in ("enable", "start")]

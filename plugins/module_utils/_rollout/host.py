@@ -95,10 +95,11 @@ def take_down(
 
 
 def unsynced(members: Sequence[Guarded]) -> list[str]:
-    """Return the reasons why the members have not yet rejoined their clusters."""
+    """Complete the members' start, and return the reasons why they have not yet rejoined their clusters."""
     reasons = []
     for member in members:
         try:
+            guard.activate(member.adapter, member.name)
             state = member.adapter.load()
             reasons += [f"{member.service}: {reason}" for reason in state.missing(member.name, state)]
         except Failed as error:  # a server that has just started may refuse a valid login
