@@ -16,7 +16,7 @@ import re
 import shutil
 import subprocess
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -56,15 +56,13 @@ class Sandbox:
     directory: Path
     pid: int
 
-    @contextmanager
-    def network(self) -> Iterator[None]:
+    def network(self) -> AbstractContextManager[None]:
         """Move this thread, and the commands that it runs, into the sandbox: 127.0.0.1 is then the temporary server."""
-        with _OWN_NETWORK.open("rb") as host, Path(f"/proc/{self.pid}/ns/net").open("rb") as private:
-            _set_network(private.fileno())
-            try:
-                yield
-            finally:
-                _set_network(host.fileno())
+        return _network_of(self.pid)
+
+    def host_network(self) -> AbstractContextManager[None]:
+        """Move this thread out of the sandbox again."""
+        return _network_of(os.getppid())
 
     def certificate(self) -> tuple[Path, Path]:
         """Create a self-signed certificate for 127.0.0.1, and return its file and that of its key."""
@@ -77,7 +75,7 @@ class Sandbox:
         return certificate, key
 
     @contextmanager
-    def server(
+    def server(  # noqa: PLR0913 - the properties of a unit
         self,
         argv: Sequence[str],
         probe: Callable[[], object],
@@ -85,11 +83,13 @@ class Sandbox:
         memory: int,
         seconds: float,
         environment: Mapping[str, str] | None = None,
+        scratch: Sequence[str] = (),
     ) -> Iterator[None]:
         """Run a server, which gets the files in the directory. Raises Failed with its last log lines.
 
         probe raises Failed until the server is ready, for at most `seconds`. memory: the bytes that the server needs.
-        Any local user can read argv and environment, so secrets belong in files.
+        Any local user can read argv and environment, so secrets belong in files. scratch: more directories that the
+        server can write to. They start empty, and are in memory.
         """
         limit = memory_limit(Path("/proc/meminfo").read_text(encoding="ascii"), memory)
         owner, unit = Path(f"/proc/{self.pid}").stat(), f"{self.name}-server.service"
@@ -97,6 +97,7 @@ class Sandbox:
         properties = [
             f"NetworkNamespacePath=/proc/{self.pid}/ns/net",
             "TemporaryFileSystem=/var:ro /run:ro",  # hides the services' data and sockets
+            *(f"TemporaryFileSystem={path}:mode=1777" for path in scratch),
             "InaccessiblePaths=-/etc/holdfast -/srv",
             f"BindPaths={self.directory}",
             f"WorkingDirectory={self.directory}",
@@ -124,6 +125,16 @@ def _await_ready(unit: str, probe: Callable[[], object], seconds: float) -> None
 
     if reason := until(poll, seconds):
         raise Failed(f"the temporary server is not ready after {seconds:g} s: {reason}\n{last_log_lines(unit)}")
+
+
+@contextmanager
+def _network_of(pid: int) -> Iterator[None]:
+    with _OWN_NETWORK.open("rb") as previous, Path(f"/proc/{pid}/ns/net").open("rb") as other:
+        _set_network(other.fileno())
+        try:
+            yield
+        finally:
+            _set_network(previous.fileno())
 
 
 def _set_network(descriptor: int) -> None:
