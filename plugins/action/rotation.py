@@ -84,6 +84,9 @@ class ActionModule(SecretsAction):
         services = catalogue.load(check=False).host_services(lost["group_names"], site)
         used = lost.get("credentials_files") or []
         exposed = exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
+        # A service replaces the keys that it issued when its other secrets are rotated.
+        issued = {path for path, secret in held.items() if secret.policy and secret.policy.kind == "issued"}
+        exposed = [path for path in exposed if path not in issued]
         served = _managed_secrets()
         manual = [
             path

@@ -186,6 +186,8 @@ def _format_error(value: str, policy: Policy | None) -> str:
     """Return why a value does not match its policy, or an empty string."""
     if policy is None:
         return "" if value.startswith("-----BEGIN ") else "must be in PEM format"
+    if policy.kind == "issued":
+        return "is created by its service, and cannot be imported"
     if policy.kind == "ssh_key":
         try:
             ssh_public_key(value)

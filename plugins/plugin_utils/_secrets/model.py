@@ -37,7 +37,7 @@ ALPHABETS = {
     "uuid": "",
     "bootstrap": string.ascii_lowercase + string.digits,
 }
-KINDS = ("text", "ssh_key", "ec_key", "ca", "pem")
+KINDS = ("text", "ssh_key", "ec_key", "ca", "pem", "issued")
 ROTATIONS = ("replace", "dual", "alternate", "none")
 
 #: Suffixes of the two users of an alternating secret.
@@ -68,7 +68,8 @@ class Policy:
 
     kind: `text`, or a kind that ignores length and alphabet: `ssh_key`, an Ed25519 key pair, stored as the private key;
     `ec_key`, a P-256 private key; `ca`, such a key and its self-signed certificate, both PEM, for an application with
-    its own CA; `pem`, a part of the site CA, which is never generated on its own.
+    its own CA; `pem`, a part of the site CA, which is never generated on its own; `issued`, a JSON list of keys
+    that the service itself creates, which starts empty.
     length: characters for `alnum` and `hex`; bytes before encoding for `base64`; ignored for `uuid` and for
     `bootstrap`, a Kubernetes token (kubernetes.io, "Authenticating with Bootstrap Tokens").
     lifetime: the age at which rotation is due (`90d`), or None.
@@ -269,6 +270,8 @@ def split_path(path: object) -> tuple[str, str]:
 
 def generate(policy: Policy) -> str:
     """Generate a value from the system's random source. Raises SecretsError for a part of the CA."""
+    if policy.kind == "issued":
+        return "[]"
     if policy.kind in ("ec_key", "ca"):
         return _pem(policy.kind)
     if policy.kind == "pem":
@@ -287,6 +290,8 @@ def generate(policy: Policy) -> str:
 def placeholder(path: str, policy: Policy, key: bytes = _RUN_KEY) -> str:
     """Return a check mode value in the policy's format, stable within a run and unrelated to any real value."""
     stream = hashlib.shake_256(hmac.digest(key, path.encode(), "sha256")).digest(policy.length)
+    if policy.kind == "issued":
+        return generate(policy)
     if policy.kind in ("ec_key", "ca"):
         return _pem(policy.kind, int.from_bytes(hashlib.sha256(stream).digest()[:31]))
     if policy.kind == "ssh_key":
