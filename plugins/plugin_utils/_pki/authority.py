@@ -14,7 +14,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_network
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature
@@ -26,6 +26,7 @@ from cryptography.hazmat.primitives.serialization import (
     PrivateFormat,
     PublicFormat,
     load_pem_private_key,
+    load_pem_public_key,
 )
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
@@ -105,18 +106,50 @@ def make_root(site: str, now: datetime) -> Pair:
     """Create a site's self-signed root: P-384, with at most one CA below it."""
     key = ec.generate_private_key(ec.SECP384R1())
     name = _ca_name(site, "root")
-    certificate = _ca(name, name, key.public_key(), key, path_length=1, now=now, end=now + ROOT_LIFETIME)
-    return Pair(certificate_pem(certificate), key_pem(key))
+    builder = _ca_builder(name, name, key.public_key(), key, path_length=1, now=now, end=now + ROOT_LIFETIME)
+    return Pair(_sign_ca(builder, key), key_pem(key))
 
 
 def make_intermediate(site: str, root: Pair, now: datetime) -> Pair:
     """Create an intermediate: P-256, signs only leaf certificates, and expires no later than the root."""
     root_certificate, root_key = load_ca(root, "root")
     key = ec.generate_private_key(ec.SECP256R1())
-    not_after = min(now + INTERMEDIATE_LIFETIME, root_certificate.not_valid_after_utc)
+    end = min(now + INTERMEDIATE_LIFETIME, root_certificate.not_valid_after_utc)
     name = _ca_name(site, "intermediate")
-    certificate = _ca(name, root_certificate.subject, key.public_key(), root_key, path_length=0, now=now, end=not_after)
-    return Pair(certificate_pem(certificate), key_pem(key))
+    builder = _ca_builder(name, root_certificate.subject, key.public_key(), root_key, path_length=0, now=now, end=end)
+    return Pair(_sign_ca(builder, root_key), key_pem(key))
+
+
+def sign_subordinate(request: str, root: Pair, label: tuple[str, str], domains: Sequence[str], now: datetime) -> str:
+    """Issue a CA certificate for another server's key, given its CSR. Raises PkiError.
+
+    It signs only leaf certificates, and clients accept those only for names in the domains, and for no IP address.
+    label: the site and the CA's purpose, for its subject.
+    """
+    root_certificate, root_key = load_ca(root, "root")
+    public_key = load_pem_public_key(request_public_key(request).encode())
+    if not isinstance(public_key, ec.EllipticCurvePublicKey):
+        raise PkiError("the certificate request of a subordinate CA must have an elliptic curve key")
+    constraints = x509.NameConstraints(
+        [x509.DNSName(domain) for domain in domains],
+        [x509.IPAddress(ip_network(everything)) for everything in ("0.0.0.0/0", "::/0")],
+    )
+    end = min(now + INTERMEDIATE_LIFETIME, root_certificate.not_valid_after_utc)
+    builder = _ca_builder(
+        _ca_name(*label), root_certificate.subject, public_key, root_key, path_length=0, now=now, end=end
+    )
+    return _sign_ca(builder.add_extension(constraints, critical=True), root_key)
+
+
+def subordinate_problem(pem: str, root: str, domains: Sequence[str], now: datetime) -> str:
+    """Return why a certificate from `sign_subordinate` must be issued again, or an empty string."""
+    certificate = _load(pem, "subordinate")
+    if not _is_issued_by(certificate, _load(root, "root")):
+        return "issued by another CA"
+    constraints = [one.value for one in certificate.extensions if isinstance(one.value, x509.NameConstraints)]
+    if {name.value for one in constraints for name in one.permitted_subtrees or ()} != set(domains):
+        return "issued for other domains"
+    return "two thirds of its lifetime have passed" if now >= _renew_at(certificate) else ""
 
 
 def self_signed_certificate(key: ec.EllipticCurvePrivateKey) -> str:
@@ -127,7 +160,9 @@ def self_signed_certificate(key: ec.EllipticCurvePrivateKey) -> str:
     identifier = x509.SubjectKeyIdentifier.from_public_key(key.public_key()).digest.hex()
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"ca-{identifier[:16]}")])
     now = datetime.now(UTC)
-    return certificate_pem(_ca(name, name, key.public_key(), key, path_length=0, now=now, end=now + ROOT_LIFETIME))
+    return _sign_ca(
+        _ca_builder(name, name, key.public_key(), key, path_length=0, now=now, end=now + ROOT_LIFETIME), key
+    )
 
 
 def public_key_pem(private: str) -> str:
@@ -346,7 +381,7 @@ def _ca_name(site: str, what: str) -> x509.Name:
     return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"{site} {what} CA"[-MAX_COMMON_NAME:])])
 
 
-def _ca(
+def _ca_builder(
     subject: x509.Name,
     issuer: x509.Name,
     public_key: ec.EllipticCurvePublicKey,
@@ -355,7 +390,7 @@ def _ca(
     path_length: int,
     now: datetime,
     end: datetime,
-) -> x509.Certificate:
+) -> x509.CertificateBuilder:
     return (
         x509.CertificateBuilder()
         .subject_name(subject)
@@ -368,8 +403,11 @@ def _ca(
         .add_extension(_key_usage(ca=True), critical=True)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(public_key), critical=False)
         .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer_key.public_key()), critical=False)
-        .sign(issuer_key, hashes.SHA384())
     )
+
+
+def _sign_ca(builder: x509.CertificateBuilder, issuer_key: CaKey) -> str:
+    return certificate_pem(builder.sign(issuer_key, hashes.SHA384()))
 
 
 def _authority_key_identifier(issuer: x509.Certificate) -> x509.AuthorityKeyIdentifier:

@@ -32,6 +32,8 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._pki.authority i
     needs_issue,
     request_public_key,
     sign,
+    sign_subordinate,
+    subordinate_problem,
 )
 
 NOW = datetime(2026, 11, 21, 9, 0, tzinfo=UTC)
@@ -357,3 +359,14 @@ def test_host_names_are_normalized_ordered_and_unique(arguments: tuple[Any, ...]
     assert set(result) == {*names, "localhost", "127.0.0.1"}
     assert result[: len(names)] == names
     assert len(result) == len(set(result))
+
+
+def test_subordinate_ca_is_reissued_for_another_root_other_domains_or_its_age() -> None:
+    root, other = make_root("lab", NOW), make_root("lab", NOW)
+    key = ec.generate_private_key(ec.SECP256R1())
+    request = x509.CertificateSigningRequestBuilder().subject_name(x509.Name([])).sign(key, hashes.SHA256())
+    issued = sign_subordinate(request.public_bytes(Encoding.PEM).decode(), root, ("lab", "pki"), ["a.example"], NOW)
+    assert subordinate_problem(issued, root.certificate, ["a.example"], NOW) == ""
+    assert subordinate_problem(issued, other.certificate, ["a.example"], NOW) == "issued by another CA"
+    assert subordinate_problem(issued, root.certificate, ["b.example"], NOW) == "issued for other domains"
+    assert "two thirds" in subordinate_problem(issued, root.certificate, ["a.example"], NOW + 1300 * DAY)
