@@ -1,18 +1,13 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real Vault for tests, built from the Go module proxy. It listens on loopback with TLS and stores data in files.
-
-It is not part of the collection. The `minimal` build tag omits the unused secrets engines and storage backends.
-"""
+"""The lab's Vault as a single server for tests. It listens on loopback with TLS."""
 
 from __future__ import annotations
 
 import contextlib
 import hashlib
 import json
-import os
-import shutil
 import socket
 import subprocess
 import time
@@ -23,61 +18,9 @@ from typing import Any
 import hvac
 import requests
 
-from tests.lab.machine import CHECKOUT
+from tests.lab.vault import BINARY
 
 from . import DATA, certificate
-
-VERSION = "1.19.5"
-# Vault's own replace directives. Its sdk is a local directory that cannot be fetched; this release is compatible.
-MODULE = f"""
-module holdfast.test/vault
-
-go 1.24
-
-replace github.com/99designs/keyring => github.com/Jeffail/keyring v1.2.3
-
-replace github.com/ma314smith/signedxml v1.1.1 => github.com/moov-io/signedxml v1.1.1
-
-require (
-	github.com/hashicorp/vault v{VERSION}
-	github.com/hashicorp/vault/sdk v0.18.0
-)
-"""
-BUILD = [
-    "go",
-    "build",
-    "-mod=mod",
-    "-trimpath",
-    "-tags=minimal",
-    "-ldflags=-s -w",
-    "-o=vault",
-    "github.com/hashicorp/vault",
-]
-
-
-def binary_path() -> Path:
-    """Return the path of the binary that `build` creates. The path includes a hash of the build recipe."""
-    recipe = hashlib.sha256(repr((MODULE, BUILD)).encode()).hexdigest()[:12]
-    return CHECKOUT / ".cache" / f"vault-{VERSION}-{recipe}" / "vault"
-
-
-def build() -> Path:
-    """Build Vault unless the binary exists. Takes several minutes and 5 GB of temporary disk space."""
-    binary = binary_path()
-    if binary.exists():
-        return binary
-    binary.parent.mkdir(parents=True, exist_ok=True)
-    work = binary.parent / "build"
-    work.mkdir(exist_ok=True)
-    (work / "go.mod").write_text(MODULE)
-    go_environment = {
-        name: str(work / directory) for name, directory in {"GOMODCACHE": "modules", "GOCACHE": "objects"}.items()
-    }
-    go_environment |= {"GOTOOLCHAIN": "local", "CGO_ENABLED": "0", "GOFLAGS": "-modcacherw"}
-    subprocess.run(BUILD, cwd=work, env={**os.environ, **go_environment}, check=True, capture_output=True)
-    (work / "vault").replace(binary)
-    shutil.rmtree(work)
-    return binary
 
 
 class Vault:
@@ -128,7 +71,7 @@ class Vault:
     def start(self) -> None:
         """Start the server, which comes up sealed."""
         with (self.directory / "vault.log").open("ab") as log:
-            argv = [str(binary_path()), "server", f"-config={self.settings}"]
+            argv = [str(BINARY), "server", f"-config={self.settings}"]
             self.process = subprocess.Popen(argv, stdout=log, stderr=log, stdin=subprocess.DEVNULL)
         self._until(self._client("").sys.is_initialized)
 

@@ -17,17 +17,18 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from tests.kv import store, vault
+from tests.kv import store
 from tests.kv.contract import *  # noqa: F403 - its tests run here against the real server
 from tests.kv.contract import ONE, ROTATING, put, refused
 from tests.kv.vault import Vault
+from tests.lab import vault
 
 pytestmark = pytest.mark.full
 
 
 @pytest.fixture(scope="session", autouse=True)
 def build_vault() -> None:
-    vault.build()
+    vault.ensure()
 
 
 @pytest.fixture
