@@ -24,6 +24,7 @@ scenarios:
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 5}
   object_store: {minutes: 17, mirror: [seaweedfs]}
+  openbao: {vendor: openbao}
   operations: {minutes: 11, mirror: *full}
   operations_maintenance: {minutes: 16, mirror: *full}
   postgresql: {minutes: 15}
@@ -43,8 +44,9 @@ scenarios:
   standby: {minutes: 70, mirror: [consul], command: micromamba}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
-  total_loss: {minutes: 36, command: micromamba}
+  total_loss: {minutes: 44, command: micromamba}
   total_loss_full: {minutes: 46, mirror: *full, command: micromamba}
+  vault: {command: go}
 
 # Aliases accepted by SCENARIO=.
 aliases:

@@ -16,6 +16,7 @@ from ..module_utils._rabbitmq import export, model
 from ..plugin_utils._object_store import declarations
 from ..plugin_utils._secrets.users import LOGIN_KEYS
 from ..plugin_utils._site.filter_errors import filter_errors
+from ..plugin_utils._vault import declarations as vault_declarations
 
 #: By kind, the key that every request body has, and its type.
 _REQUIRED: Mapping[str, tuple[str, type | tuple[type, ...]]] = {
@@ -142,4 +143,6 @@ class FilterModule:
             "elasticsearch_s3": elasticsearch_s3,
             "object_store_problems": declarations.find_problems,
             "rabbitmq_problem": rabbitmq_problem,
+            "vault_objects": vault_declarations.objects,
+            "vault_problems": vault_declarations.find_problems,
         }

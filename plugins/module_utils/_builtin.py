@@ -41,6 +41,8 @@ def _find(name: str) -> Hooks:
         from ._redis.hooks import HOOKS
     elif service == "replicas":
         from ._cluster.replicas import HOOKS
+    elif name == "vault":
+        from ._vault.hooks import HOOKS
     else:
         return Hooks()
     return HOOKS

@@ -25,7 +25,7 @@ from typing import Any
 from ansible import constants
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
-from .._compat.deprecated_names import DESCRIPTOR_KEYS
+from .._compat.deprecated_names import DESCRIPTOR_KEYS, REPLACEABLE_SERVICES
 from .._compat.keys import rename_keys
 from .._site.duration import parse_duration
 from .._site.problems import InvalidError, Problem, nearest, read, schema_problems
@@ -506,7 +506,7 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
     for role, name in sorted(named.items(), key=lambda item: item[1]):
         path, collection = role / "meta/service.yml", _collection(role.parent)
         file = "/".join(path.parts[-4:]) if collection == COLLECTION else str(path)
-        if name in descriptors:
+        if name in descriptors and not (name in REPLACEABLE_SERVICES and descriptors[name].directory.parent == ROLES):
             problems.append(
                 Problem(file, "", name, f"the service is also defined in {descriptors[name].file}", "keep only one")
             )

@@ -1,12 +1,13 @@
 ---
-# Prepares an upgrade to the latest package that `<package>_version` allows. The service comes from the `upgrade` module defaults.
+# Prepares an upgrade to the latest package that `<service>_version` allows. The service comes from the `upgrade` module defaults.
 - name: Download the pinned version
   any_errors_fatal: true # otherwise the other members would upgrade, leaving mixed versions
   vars:
     __common_package: "{{ fetch_pinned_repository.package | split('=') | first }}"
+    __common_variable: "{{ fetch_pinned_repository.variable | replace('_repository', '_version') }}"
     __common_installed: "{{ __common_host.versions[__common_package] | default('no package') }}"
     __common_mismatch: >-
-      nothing was upgraded: {{ __common_package }}_version is {{ fetch_pinned_version }}, but {{ inventory_hostname }} has {{ __common_installed }}
+      nothing was upgraded: {{ __common_variable }} is {{ fetch_pinned_version }}, but {{ inventory_hostname }} has {{ __common_installed }}
   block:
     - name: Read the installed version
       holdfast.platform.packages:
@@ -35,7 +36,7 @@
       ansible.builtin.assert:
         that: __common_pinned is not changed
         fail_msg: >-
-          this host does not have the current {{ __common_package }}_version or {{ fetch_pinned_repository.variable }} yet, so check mode cannot list
+          this host does not have the current {{ __common_variable }} or {{ fetch_pinned_repository.variable }} yet, so check mode cannot list
           the upgrades. `holdfast deploy` applies a changed value and upgrades nothing; only the upgrade itself adds a missing repository
         quiet: true
       when: ansible_check_mode

@@ -28,6 +28,7 @@ HTTP_USERS = {
     "_artifact/versions.py": "streams public archives from a mirror, through the host's proxy and redirects",
     "_consul/snapshot.py": "a standalone script",
     "_rabbitmq/snapshot.py": "a standalone script",
+    "_vault/snapshot.py": "a standalone script",
 }
 #: The files that roles install on their own.
 STANDALONE = sorted(

@@ -455,6 +455,11 @@ def test_service_defined_in_two_roots_is_rejected(tmp_path: Path) -> None:
         services_catalogue.load([tmp_path / "one", tmp_path / "two"])
 
 
+def test_own_service_replaces_a_later_built_in_one_with_its_name(describe: Describe) -> None:
+    own = describe({"vault": BASE})
+    assert services_catalogue.load([services_catalogue.ROLES, own]).service("vault").directory == own / "vault"
+
+
 @pytest.mark.parametrize(
     "descriptor", [{"operations": ["main"]}, BASE | {"flows": "x"}, BASE | {"ports": {"a": {"nr": 1}}}]
 )

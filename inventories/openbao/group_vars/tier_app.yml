@@ -1,0 +1,1 @@
+../../vault/group_vars/tier_app.yml

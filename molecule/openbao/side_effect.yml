@@ -1,0 +1,6 @@
+---
+- name: Run the fault tests
+  ansible.builtin.import_playbook: ../shared/testinfra.yml
+  vars:
+    testinfra_directory: faults
+    testinfra_scenarios: [vault]
