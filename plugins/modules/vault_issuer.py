@@ -93,7 +93,7 @@ def perform(admin: Server, params: Mapping[str, Any]) -> str:
 
 
 def main() -> None:
-    module = AnsibleModule(argument_spec=ARGUMENTS)  # the action plugin handles check mode
+    module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)  # the action plugin then skips this
     try:
         with closing(Access.of(module.params)) as access:
             request = perform(cluster.connect(access, module.params["timeout"]), module.params)
