@@ -46,7 +46,7 @@ scenarios:
   takeover_full: {minutes: 25, mirror: *full}
   total_loss: {minutes: 44, command: micromamba}
   total_loss_full: {minutes: 46, mirror: *full, command: micromamba}
-  vault: {command: go}
+  vault: {minutes: 21, command: go}
 
 # Aliases accepted by SCENARIO=.
 aliases:
