@@ -6,18 +6,29 @@
 from __future__ import annotations
 
 import json
+import re
+import shlex
 import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from itertools import pairwise
+from pathlib import Path
 from typing import Any
 
 from tests.chaos import services
 from tests.chaos.faults import await_sync
 from tests.chaos.ledger import Ledger, writing
 from tests.lab.running import BIN_DIRECTORY, RunningLab
+
+
+def manual_commands(manual: Path, heading: str) -> list[list[str]]:
+    """Return the arguments of the `holdfast` commands in the console blocks of a section of a manual."""
+    section = manual.read_text(encoding="utf-8").split(f"# {heading}\n")[1].split("\n## ")[0]
+    commands = [shlex.split(line, comments=True) for line in re.findall(r"^\$ holdfast (.+)", section, re.MULTILINE)]
+    assert commands, heading
+    return commands
 
 
 @dataclass(frozen=True)

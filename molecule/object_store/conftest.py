@@ -8,13 +8,12 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-import re
-import shlex
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from itertools import count, pairwise
 from pathlib import Path
 from typing import Any
@@ -25,21 +24,14 @@ from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 
 from tests.lab.running import ROOT, RunningLab
-from tests.operating import Holdfast
+from tests.operating import Holdfast, manual_commands
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 MANUAL = ROOT / "docs/services/object_store.md"
 PKI = "/etc/holdfast/pki/object_store"
 CURL = f"curl -sSf -m 5 --cacert {PKI}/ca.crt --cert {PKI}/seaweedfs.crt --key {PKI}/seaweedfs.key"
 Credential = tuple[str, str]
-
-
-def runbook(heading: str) -> list[list[str]]:
-    """Return the arguments of the `holdfast` commands in the console blocks of a section of the manual."""
-    section = MANUAL.read_text(encoding="utf-8").split(f"# {heading}\n")[1].split("\n## ")[0]
-    commands = [shlex.split(line, comments=True) for line in re.findall(r"^\$ holdfast (.+)", section, re.MULTILINE)]
-    assert commands, heading
-    return commands
+runbook = partial(manual_commands, MANUAL)
 
 
 def error_code(request: Callable[..., object], **arguments: object) -> str:

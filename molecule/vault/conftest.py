@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import shlex
 import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from itertools import count, pairwise
 from pathlib import Path
 from typing import Any
@@ -23,20 +23,13 @@ import pytest
 import requests
 
 from tests.lab.running import ROOT, RunningLab
-from tests.operating import Holdfast
+from tests.operating import Holdfast, manual_commands
 
 MEMBERS = ("data-a1", "data-b1", "data-c1")
 MANUAL = ROOT / "docs/services/vault.md"
 ERRORS = (hvac.exceptions.VaultError, requests.RequestException)
 WIPE = "systemctl stop vault; rm -r /var/lib/vault/data/*"
-
-
-def runbook(heading: str) -> list[list[str]]:
-    """Return the arguments of the `holdfast` commands in the console blocks of a section of the manual."""
-    section = MANUAL.read_text(encoding="utf-8").split(f"# {heading}\n")[1].split("\n#")[0]
-    commands = [shlex.split(line, comments=True) for line in re.findall(r"^\$ holdfast (.+)", section, re.MULTILINE)]
-    assert commands, heading
-    return commands
+runbook = partial(manual_commands, MANUAL)
 
 
 @dataclass
