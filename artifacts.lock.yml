@@ -303,6 +303,17 @@ artifacts:
       sha256:
         amd64: 6e1d7cb3a502ecdbd75bb71a3e59ff4bd24967b97d6028a24aee139b7a0d32d1
 
+  # The role unpacks this archive. Labs take the same release from Maven (tests/lab/keycloak.py).
+  keycloak:
+    version: 26.7.3
+    variable: keycloak_version
+    minimum: 26.5.0
+    install: [keycloak.tar.gz]
+    directory: /opt/keycloak
+    release:
+      url: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz
+      checksum: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz.sha1
+
   # The object store. Its Go module has no tags for these releases, so a source build uses a commit that reports this version.
   seaweedfs:
     version: "4.53"

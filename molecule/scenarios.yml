@@ -11,6 +11,8 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
+  keycloak: {command: mvn}
+  keycloak_upgrade: {command: mvn}
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}

@@ -10,6 +10,7 @@ import hashlib
 import json
 import os
 import re
+import shutil
 import subprocess
 from html import unescape
 from pathlib import Path
@@ -48,15 +49,20 @@ setTimeout(() => {
 """
 
 
-def browse(page: Path, *options: str) -> str:
-    """Open a file in Chromium and return the rendered DOM. Installs the Debian package if necessary."""
+def chromium() -> str:
+    """Return Chromium's path. Installs the Debian package if necessary."""
     try:
         require({"chromium": "chromium"})
     except LabError as error:
         pytest.skip(f"chromium is not available: {error}")
+    return str(shutil.which("chromium"))
+
+
+def browse(page: Path, *options: str) -> str:
+    """Open a file in Chromium and return the rendered DOM."""
     root = ["--no-sandbox"] if os.geteuid() == 0 else []  # Chromium requires this to start as root
     with TemporaryDirectory() as profile:
-        argv = ["chromium", *OPTIONS, *root, f"--user-data-dir={profile}", *options, "--dump-dom", page.as_uri()]
+        argv = [chromium(), *OPTIONS, *root, f"--user-data-dir={profile}", *options, "--dump-dom", page.as_uri()]
         return subprocess.run(argv, capture_output=True, text=True, check=True, timeout=120).stdout
 
 

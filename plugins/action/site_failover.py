@@ -53,7 +53,7 @@ class ActionModule(MembersAction):
     def _restored(self) -> Iterator[str]:
         """Describe the data of each service that does not stream."""
         hostvars, carriers, peer = self.variables["hostvars"], self.carriers(), self.variables[pair.VARIABLE]["name"]
-        for service in (one for one in self.placed() if "restore" in one.operations):
+        for service in (one for one in self.placed() if one.has_own_restore):
             if service.standby is None:
                 yield f"{service.name}: keeps this site's own data."
             elif service.standby.method == "restore":

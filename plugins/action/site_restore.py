@@ -47,7 +47,7 @@ class ActionModule(MembersAction):
         return dict(self._execute_module("holdfast.platform.site_restore", dict(params), task_vars=self.variables))
 
     def _restorable(self) -> list[Service]:
-        return [service for service in self.placed() if "restore" in service.operations]
+        return [service for service in self.placed() if service.has_own_restore]
 
     def _time(self, variable: str) -> float | None:
         text = self.inventory.setting(variable, "")
@@ -64,7 +64,7 @@ class ActionModule(MembersAction):
             raise AnsibleActionFail("\n".join(["No data was changed:", *reasons]))
 
     def _inspect(self, params: Mapping[str, Any]) -> dict[str, Any]:
-        services = [service for service in self.services(self.target, ()) if "restore" in service.operations]
+        services = [service for service in self.services(self.target, ()) if service.has_own_restore]
         signs = {
             # `prepare` writes the files in /etc.
             one.name: {"data": [p for p in one.data if not p.startswith("/etc/")], "unit": (one.units or [""])[0]}

@@ -13,6 +13,8 @@ from typing import Any
 from ..module_utils._elasticsearch import plan
 from ..module_utils._host.run import Failed
 from ..module_utils._rabbitmq import export, model
+from ..plugin_utils._keycloak import declarations as keycloak_declarations
+from ..plugin_utils._keycloak import settings as keycloak_settings
 from ..plugin_utils._object_store import declarations
 from ..plugin_utils._secrets.users import LOGIN_KEYS
 from ..plugin_utils._site.filter_errors import filter_errors
@@ -141,6 +143,10 @@ class FilterModule:
         return {
             "elasticsearch_objects": elasticsearch_objects,
             "elasticsearch_s3": elasticsearch_s3,
+            "keycloak_conf": keycloak_settings.render,
+            "keycloak_objects": keycloak_declarations.objects,
+            "keycloak_problems": keycloak_declarations.find_problems,
+            "keycloak_secrets": keycloak_declarations.secret_names,
             "object_store_problems": declarations.find_problems,
             "rabbitmq_problem": rabbitmq_problem,
             "vault_objects": vault_declarations.objects,

@@ -27,6 +27,8 @@ def _find(name: str) -> Hooks:
         from ._elasticsearch.hooks import HOOKS
     elif service == "etcd":
         from ._etcd.hooks import HOOKS
+    elif name == "keycloak":
+        from ._keycloak.hooks import HOOKS
     elif service == "kubernetes":
         from ._kubernetes.hooks import HOOKS
     elif name == "object_store":

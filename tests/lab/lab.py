@@ -26,7 +26,7 @@ import docker
 from docker.models.containers import Container
 from docker.models.networks import Network
 
-from . import bucket, distros, elasticsearch, engine, hosts, image, machine, network, packages, vault, vendor
+from . import bucket, distros, elasticsearch, engine, hosts, image, keycloak, machine, network, packages, vault, vendor
 from . import site as sites
 from .cli import DEFAULT
 from .machine import LabError, log_progress
@@ -125,6 +125,8 @@ class Lab:
                 machine.raise_limit(name, minimum)
         if "elasticsearch" in declared.services:
             elasticsearch.ensure()
+        if "keycloak" in declared.services:
+            keycloak.ensure()
         if site == "openbao":  # its service is `vault`, with the vendor's package
             vendor.ensure(site)
         elif "vault" in declared.services:

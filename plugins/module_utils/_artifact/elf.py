@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import struct
+from collections.abc import Iterable
 from pathlib import Path
 
 from .._host.run import Failed
@@ -38,3 +39,8 @@ def architecture(path: Path) -> str:
     """Return the architecture of a binary; see parse_header(). Raises OSError."""
     with path.open("rb") as file:
         return parse_header(file.read(HEADER))
+
+
+def programs(names: Iterable[str]) -> list[str]:
+    """Return the files of an artifact that are binaries. The others are archives for all architectures."""
+    return [name for name in names if not name.endswith(".tar.gz")]

@@ -63,20 +63,22 @@ def parse_checksum(text: str, name: str) -> str:
 def published_checksum(download: Download) -> str:
     """Return the SHA-256 that upstream publishes for a download. Raises Failed."""
     text = web.read(download.checksum).decode("utf-8", "replace")
-    if download.checksum.endswith(".md5"):
-        return _sha256_from_md5(download, text)
+    algorithm = download.checksum.rpartition(".")[2]
+    if algorithm in ("md5", "sha1"):
+        return _sha256_from_weak_checksum(download, algorithm, text)
     return parse_checksum(text, file_name(download.url))
 
 
-def _sha256_from_md5(download: Download, text: str) -> str:
-    """Compute the SHA-256 of a download for which upstream publishes only an MD5, and verify that. Raises Failed."""
-    md5, sha256 = hashlib.md5(usedforsecurity=False), hashlib.sha256()
+def _sha256_from_weak_checksum(download: Download, algorithm: str, text: str) -> str:
+    """Compute the SHA-256 of a download for which upstream publishes none, and verify what it does. Raises Failed."""
+    weak, sha256 = hashlib.new(algorithm, usedforsecurity=False), hashlib.sha256()
     with web.get(download.url) as response:
         while block := response.read(1 << 20):
-            md5.update(block)
+            weak.update(block)
             sha256.update(block)
-    if text.lower().split()[:1] != [md5.hexdigest()]:
-        raise Failed(f"{download.url} has the MD5 checksum {md5.hexdigest()}, which is not that in {download.checksum}")
+    if text.lower().split()[:1] != [weak.hexdigest()]:
+        found = f"the {algorithm.upper()} checksum {weak.hexdigest()}"
+        raise Failed(f"{download.url} has {found}, which is not that in {download.checksum}")
     return sha256.hexdigest()
 
 

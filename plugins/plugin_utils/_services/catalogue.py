@@ -284,6 +284,12 @@ class Service:
     leader: Endpoint | None = None
     connect: Connect | None = None
     standby: Standby | None = None
+    stored_in: str = ""
+
+    @property
+    def has_own_restore(self) -> bool:
+        """Whether the restore of a site must restore this service, because no other service's restore covers it."""
+        return "restore" in self.operations and not self.stored_in
 
     def host_pattern(self, operation: str) -> str:
         """Return the host pattern of an operation, or an empty string if another service calls the operation.
@@ -600,6 +606,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         probe=Endpoint(**document["probe"]) if "probe" in document else None,
         login=Endpoint(**document["login"]) if "login" in document else None,
         hooks=document.get("hooks", ""),
+        stored_in=document.get("stored_in", ""),
         backup=backup(document["backup"]) if "backup" in document else None,
         uses=tuple(Use(name, other, **_with_tuples(spec)) for other, spec in sorted(document.get("uses", {}).items())),
         connects={other: listed(ports) for other, ports in document.get("connects", {}).items()},

@@ -70,7 +70,7 @@ def restore_site_text(catalogue: Catalogue, groups: Collection[str], *, plan_onl
     dependencies of restorable services that need no restored data themselves.
     """
     services = [one for one in catalogue.plays("main") if one.is_in_inventory(groups or catalogue.services)]
-    restorable = [one for one in services if "restore" in one.operations]
+    restorable = [one for one in services if one.has_own_restore]
     late = {one.name for one in restorable}
     for one in services:
         if late.intersection(one.after):

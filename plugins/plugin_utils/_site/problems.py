@@ -209,6 +209,11 @@ def _validator(schema: str) -> Any:
     return Draft202012Validator(json.loads((SCHEMAS / f"{schema}.json").read_text(encoding="utf-8")))
 
 
+def plain(value: Any) -> Any:
+    """Return a copy of a variable's value in JSON's types, as a schema expects them. Dates become strings."""
+    return json.loads(json.dumps(value, default=str))
+
+
 def schema_problems(document: Any, schema: str, file: str) -> list[Problem]:
     """Validate a document against `schemas/<schema>.json`. The description of each leaf serves as the fix."""
     errors = _validator(schema).iter_errors(document)

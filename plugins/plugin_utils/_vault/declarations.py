@@ -16,7 +16,7 @@ from ...module_utils._vault import model
 from ...module_utils._vault.client import ADMIN, OWN_AUTH, RECOVERY, SNAPSHOT
 from ...module_utils._vault.model import Object
 from .._site.inputs import words
-from .._site.problems import Problem, abridged, nearest, schema_problems
+from .._site.problems import Problem, abridged, nearest, plain, schema_problems
 
 FILE = "inventory"
 _RESERVED = {
@@ -31,21 +31,17 @@ _MOUNT_KEYS = ("type", "description", "default_lease_ttl", "max_lease_ttl")
 _SECRET_FIELD = re.compile(r"(password|secret|_jwt)$")
 
 
-def _plain(value: Any) -> Any:
-    return json.loads(json.dumps(value, default=str))
-
-
 def find_problems(declared: Mapping[str, Any], *, members: Sequence[Mapping[str, Any]], backend: str = "") -> str:
     """Return the errors in the role's variables, which `declared` has by name, or an empty string.
 
     backend: the URL of the site's secrets backend, if it is a server.
     """
-    plain = _plain(declared)
+    values = plain(declared)
     # A value may be a password.
-    problems = [replace(one, value=None) for one in schema_problems(plain, "vault", FILE)] or [
-        *_names(plain),
-        *_seal(plain, members),
-        *_references(plain),
+    problems = [replace(one, value=None) for one in schema_problems(values, "vault", FILE)] or [
+        *_names(values),
+        *_seal(values, members),
+        *_references(values),
     ]
     if _is_member(backend, members):
         fix = "keep this site's secrets in files, or in another site's Vault"
@@ -158,12 +154,12 @@ def objects(
     declared: Mapping[str, Any], *, accounts: Sequence[Mapping[str, Any]], postgresql: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
     """Return the objects of valid variables. accounts: the AppRoles with their secret IDs."""
-    plain, found = _plain(declared), list(_approles(_plain(accounts)))
-    for name, rules in plain["vault_policies"].items():
+    values, found = plain(declared), list(_approles(plain(accounts)))
+    for name, rules in values["vault_policies"].items():
         if not isinstance(rules, str):
             rules = json.dumps({"path": {path: {"capabilities": allowed} for path, allowed in rules.items()}})  # noqa: PLW2901
         found.append(model.policy(name, rules, f"vault_policies.{name}"))
-    found += [one for name, mount in plain["vault_mounts"].items() for one in _engine(name, mount)]
-    found += [one for name, method in plain["vault_auth"].items() for one in _auth_method(name, method)]
-    found += _databases(plain["vault_databases"], _plain(postgresql)) if plain["vault_databases"] else ()
+    found += [one for name, mount in values["vault_mounts"].items() for one in _engine(name, mount)]
+    found += [one for name, method in values["vault_auth"].items() for one in _auth_method(name, method)]
+    found += _databases(values["vault_databases"], plain(postgresql)) if values["vault_databases"] else ()
     return [asdict(one) for one in found]

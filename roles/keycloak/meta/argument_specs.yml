@@ -1,0 +1,88 @@
+---
+argument_specs:
+  main:
+    short_description: Run Keycloak across zones, on the site's PostgreSQL
+    version_added: 0.3.0
+    description: The variables of defaults/main.yml, with their types.
+    options:
+      keycloak_members:
+        type: list
+        elements: dict
+        description: Defaults to the group `keycloak`.
+      keycloak_url:
+        type: str
+        description: Defaults to the members' common name and port.
+        default: https://keycloak.<site_domain | default('internal')>:<lookup('holdfast.platform.port', 'keycloak', 'https')>
+      keycloak_proxies:
+        type: list
+        elements: str
+        description: Defaults to the site's nginx and Kong hosts.
+      keycloak_version:
+        description: Exact version, such as 26.7.3. If empty, the lock file decides. A running cluster keeps its version until
+          an upgrade.
+        type: str
+        default: ''
+      keycloak_mirror_url:
+        description: Mirror URL for the Keycloak archive. If empty, the controller uploads it.
+        type: str
+        default: ''
+      keycloak_providers:
+        type: list
+        elements: path
+        default: []
+      keycloak_heap:
+        type: raw
+        default: 1GiB
+      keycloak_java_options:
+        type: list
+        elements: str
+        default: []
+      keycloak_settings:
+        description: Additional server options, by their names in keycloak.conf. Options that the cluster depends on are rejected.
+        type: dict
+        default: {}
+      keycloak_realms:
+        description: Realms by name, each with Keycloak's own fields, and `roles`, `groups`, `clients`, `clientScopes` and
+          `identityProviders` as mappings. `file` names a realm export.
+        type: dict
+        default: {}
+      keycloak_restore_time:
+        description: Time to restore the database to. An empty string selects the latest state. `holdfast restore keycloak
+          --to TIME` sets it.
+        type: str
+        default: ''
+      keycloak_key_publication:
+        type: raw
+        default: 10m
+      keycloak_key_retirement:
+        type: raw
+        default: tokens
+      keycloak_rotation_phase:
+        type: str
+        description: Defaults to the phase of the running rotation.
+        default: rotation_phase | default('added')
+      keycloak_rotation_take_over:
+        type: bool
+        description: Defaults to `rotate_take_over`.
+        default: false
+  verify:
+    short_description: Check a Keycloak cluster
+    description: Takes the variables of the main entry point. Read-only.
+    options: {}
+  restore:
+    short_description: Restore Keycloak's database to an earlier time
+    description: Takes the variables of the main entry point. The other databases keep running, and the previous one is kept.
+    options: {}
+  rotate:
+    short_description: Rotate Keycloak's secrets and signing keys
+    description: Takes the variables of the main entry point. Safe to rerun.
+    options: {}
+  upgrade:
+    short_description: Upgrade the Keycloak members
+    description: Takes the variables of the main entry point. Stops all members unless Keycloak allows a rolling upgrade.
+    options: {}
+  drill:
+    short_description: Test the backups of Keycloak's database
+    description: Takes the variables of the main entry point. Restores to a temporary server on a PostgreSQL member, and removes
+      it.
+    options: {}
