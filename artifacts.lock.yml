@@ -314,6 +314,21 @@ artifacts:
       url: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz
       checksum: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz.sha1
 
+  oauth2-proxy:
+    version: 7.15.6
+    variable: oauth2_proxy_version
+    minimum: 7.15.0
+    install: [oauth2-proxy]
+    release:
+      url: https://github.com/oauth2-proxy/oauth2-proxy/releases/download/v{version}/oauth2-proxy-v{version}.linux-{architecture}.tar.gz
+      checksum: https://github.com/oauth2-proxy/oauth2-proxy/releases/download/v{version}/oauth2-proxy-v{version}.linux-{architecture}.tar.gz-sha256sum.txt
+      member: oauth2-proxy-v{version}.linux-{architecture}/oauth2-proxy
+    build:
+      binaries:
+        oauth2-proxy: github.com/oauth2-proxy/oauth2-proxy/v7
+      modules:
+        github.com/oauth2-proxy/oauth2-proxy/v7: v{version}
+
   # The object store. Its Go module has no tags for these releases, so a source build uses a commit that reports this version.
   seaweedfs:
     version: "4.53"

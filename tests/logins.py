@@ -25,13 +25,27 @@ def interactive(addresses: Mapping[str, str]) -> Iterator[Browser]:
         yield browser
 
 
-def sign_in(browser: Browser, url: str, user: str, password: str) -> Page:
+def _login_form(browser: Browser, url: str, user: str, password: str) -> Page:
     """Open a page without any cookies, and fill in Keycloak's login form. The browser lacks the lab's CA."""
     page = browser.new_page(ignore_https_errors=True)
     page.set_default_timeout(120_000)
     page.goto(url)
     page.fill("#username", user)
     page.fill("#password", password)
+    return page
+
+
+def sign_in(browser: Browser, url: str, user: str, password: str) -> Page:
+    """Open a page that needs a login, and return it after the login."""
+    page = _login_form(browser, url, user, password)
     with page.expect_navigation():
         page.click("#kc-login")
     return page
+
+
+def redirect_after_sign_in(browser: Browser, url: str, user: str, password: str) -> str:
+    """Log in for a command-line tool, and return the URL on localhost that it would receive."""
+    page = _login_form(browser, url, user, password)
+    with page.expect_response(lambda response: "/login-actions/" in response.url) as answer:
+        page.click("#kc-login", no_wait_after=True)
+    return answer.value.headers["location"]

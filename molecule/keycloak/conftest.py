@@ -30,8 +30,12 @@ runbook = partial(manual_commands, ROOT / "docs/services/keycloak.md")
 class _ByName(HTTPAdapter):
     """Verifies nginx's certificate for a name that the lab machine cannot resolve."""
 
+    def __init__(self, name: str) -> None:
+        self.name = name
+        super().__init__()
+
     def init_poolmanager(self, *arguments: Any, **options: Any) -> None:
-        super().init_poolmanager(*arguments, **options, server_hostname=NAME)
+        super().init_poolmanager(*arguments, **options, server_hostname=self.name)
 
 
 @dataclass
@@ -48,17 +52,17 @@ class Ledger:
 class Keycloak:
     """The Keycloak of a running lab. Requests go through nginx, unless they name a member."""
 
-    def __init__(self, lab: RunningLab, ca: Path) -> None:
-        self.lab, self.ca, self.holdfast = lab, ca, Holdfast(lab)
+    def __init__(self, lab: RunningLab, ca: Path, name: str = NAME, edge: str = "edge-c1") -> None:
+        self.lab, self.ca, self.holdfast, self.name, self.edge = lab, ca, Holdfast(lab), name, edge
 
     def request(self, method: str, path: str, member: str = "", token: str = "", **options: Any) -> requests.Response:
         headers = {"Authorization": f"Bearer {token}"} if token else {}
-        url = f"https://{self.lab.address(member)}:8443" if member else f"https://{self.lab.address('edge-c1')}"
+        url = f"https://{self.lab.address(member)}:8443" if member else f"https://{self.lab.address(self.edge)}"
         with requests.Session() as session:
             session.trust_env = False
             if not member:
-                session.mount(url, _ByName())
-                headers["Host"] = NAME
+                session.mount(url, _ByName(self.name))
+                headers["Host"] = self.name
             return session.request(
                 method, url + path, headers=headers, verify=str(self.ca), **{"timeout": 60, **options}
             )

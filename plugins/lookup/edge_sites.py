@@ -32,6 +32,10 @@ options:
     type: list
     elements: str
     default: []
+  sso:
+    version_added: 0.3.0
+    description: If the host has single sign-on, the C(Authorization) header for each service that needs a login.
+    type: dict
   resolver:
     description:
       - The contents of the host's C(/etc/resolv.conf) and C(/etc/hosts).
@@ -54,7 +58,7 @@ _raw:
     - One item with C(sites) (a list, each with C(name), C(names), C(own) and C(paths)) and C(upstreams), by name, each
       with C(servers), C(scheme), C(server_name), and C(dynamic) if its name is resolved per request.
     - The item, each site and each path have C(headers), C(request_headers) (pairs of name and quoted value) and
-      C(directives) (lines). A path also has its declared keys, C(location) and C(upstream).
+      C(directives) (lines). A path also has its declared keys, C(location) and C(upstream). Its C(sso) is URL-encoded.
     - The item also has C(trusted_proxies), C(resolvers), C(dns_names) (backend names that depend on O(resolver)) and
       C(secret) (whether a request header looks like a credential).
   type: list
@@ -74,6 +78,6 @@ class LookupModule(SiteLookup):
 
     def find(self, terms: list[Any]) -> list[dict[str, Any]]:
         """Return a one-item list with the sites and their upstreams."""
-        settings = {name: self.get_option(name) for name in ("headers", "directives", "trusted_proxies")}
+        settings = {name: self.get_option(name) for name in ("headers", "directives", "trusted_proxies", "sso")}
         resolver = Resolver.parse(self.get_option("resolver"))
         return [resolve_sites(terms[0], SiteContext.from_inventory(self.inventory), resolver, settings)]

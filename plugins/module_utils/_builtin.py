@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from ._cluster.lock import Lock
 
 
-def _find(name: str) -> Hooks:
+def _find(name: str) -> Hooks:  # noqa: PLR0912 - one branch per service
     """Return the hooks for a kind, a package or a service. Its first word is the service, as in `redis_shards`."""
     service = name.replace("-", "_").partition("_")[0]
     if service == "consul":

@@ -111,8 +111,8 @@ def apply(
         return {"previous": database.swap()}
     if database.leader:
         database.archive()
-    with database.recovered(target, params["timeout"]) as (instance, statistics):
-        statistics |= database.inspect(instance, params["queries"], params["timeout"])
+    with database.recovered(target, params["timeout"]) as (instance, recovery):
+        statistics = recovery | database.inspect(instance, params["queries"], params["timeout"])
         if state == "staged":
             database.stage(instance, params["timeout"])
     return {"statistics": {**statistics, "seconds": round(time.monotonic() - started, 1)}}

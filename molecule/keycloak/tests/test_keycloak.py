@@ -77,7 +77,8 @@ def test_the_metrics_of_the_alerts_and_the_dashboard_exist(keycloak: Keycloak) -
         rule["expr"] for group in yaml.safe_load((meta / "alerts.yml").read_text())["groups"] for rule in group["rules"]
     ]
     keycloak.tokens(member="app-a1")
-    scrape = "import ssl, sys, urllib.request as r; print(r.urlopen(sys.argv[1], context=ssl.create_default_context(cafile='/etc/holdfast/ca.crt')).read().decode())"
+    scrape = """import ssl, sys, urllib.request as http
+print(http.urlopen(sys.argv[1], context=ssl.create_default_context(cafile="/etc/holdfast/ca.crt")).read().decode())"""
     text = keycloak.lab.run("app-b1", f"python3 - https://{keycloak.lab.address('app-a1')}:9000/metrics", scrape)
     exported = set(re.findall(r"^\w+", text, re.MULTILINE))
     assert set(re.findall(r"(\w+)\{", " ".join(queries))) - exported == {"up"}

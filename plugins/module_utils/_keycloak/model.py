@@ -23,6 +23,8 @@ KINDS = (REALM, SCOPE, CLIENT, SECRET, ROLE, GROUP, PROVIDER, MAPPER, SCOPES, GR
 #: The attribute of the objects that Holdfast created, and the field that has it.
 OWNED = "holdfast.owned"
 ATTRIBUTES = {**dict.fromkeys((SCOPE, CLIENT, ROLE, GROUP), "attributes"), PROVIDER: "config", MAPPER: "config"}
+#: Groups are shared with people and directories. This attribute has the fingerprints of the roles that were declared.
+RECORDED = "holdfast.roles"
 #: Keycloak returns no passwords. An attribute with this name has the fingerprint of the one that was last written.
 FINGERPRINT = "holdfast.secret"
 KEY_PROVIDERS, KEY_PREFIX = "org.keycloak.keys.KeyProvider", "holdfast-"
@@ -53,6 +55,12 @@ def parent(key: Key) -> Key:
     """Return the key of the object that a mapper, a role assignment or a scope assignment belongs to."""
     names = key[2:-1] if key[0] == MAPPER else key[2:]
     return (CLIENT, key[1], key[2]) if key[0] == SCOPES else (names[0], key[1], *names[1:])
+
+
+def recorded(key: Key, live: Mapping[Key, Body]) -> set[str]:
+    """Return the fingerprints of the roles that Holdfast may revoke, if the key is a group's role assignment."""
+    group = live.get(parent(key), {}) if key[0] == GRANTS and key[2] == GROUP else {}
+    return set(group.get("attributes", {}).get(RECORDED, ()))
 
 
 def fields(kind: str, body: Mapping[str, Any]) -> Body:

@@ -12,6 +12,7 @@ from typing import Any
 from .._cluster import rest
 from .._host.run import Failed
 from .._reconcile import plan, run
+from .._reconcile.ledger import fingerprint
 from . import model
 from .client import MASTER, TEMPORARY, Admin
 from .model import Body, Key
@@ -35,6 +36,10 @@ def compare(
     def matches(change: plan.Change[Key]) -> bool:
         if change.key[0] == model.SECRET:
             return bool(change.desired.secrets == change.current["values"])
+        if change.key[0] == model.GRANTS and change.key[2] == model.GROUP:
+            roles = change.desired.body["roles"]
+            assigned = all(role in change.current["roles"] for role in roles)
+            return assigned and model.recorded(change.key, live) == set(map(fingerprint, roles))
         return not model.differences(change.desired.body, change.current)
 
     def claim(key: Key, body: Body) -> plan.Claim:
@@ -51,6 +56,9 @@ def compare(
 
     # A holder without roles has nothing to write.
     wanted = {key: one for key, one in desired.items() if key[0] != model.GRANTS or one.body["roles"] or key in live}
+    # A group may outlive its declaration, but the roles that Holdfast gave it must not.
+    for key in (key for key in live if key not in desired and model.recorded(key, live)):
+        wanted[key] = Object({"roles": []})
     planned = plan.compare(wanted, live, name=model.name, matches=matches, claim=claim, order=model.KINDS)
     planned.removals.sort(key=lambda change: -change.key[2].count("/") if change.key[0] == model.GROUP else 0)
     return planned

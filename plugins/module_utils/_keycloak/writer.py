@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from .._reconcile.ledger import fingerprint
 from .._reconcile.plan import Change
 from . import model
 from .client import MASTER, SERVICE_ACCOUNT, TEMPORARY, path
@@ -133,7 +134,21 @@ class Writer:
             holder = path(realm, "users", self._call("GET", f"{holder}/service-account-user")["id"])
         wanted = {tuple(role) for role in declared.body["roles"]}
         assigned = {tuple(role) for role in self._realms.live.get(key, {}).get("roles", ())}
-        for method, roles in (("POST", wanted - assigned), ("DELETE", assigned - wanted)):
+        if key[2] != model.GROUP:
+            self._assign(key, holder, wanted - assigned, assigned - wanted)
+            return
+        before, after = model.recorded(key, self._realms.live), set(map(fingerprint, wanted))
+        self._record(key, before | after)
+        self._assign(key, holder, wanted - assigned, {role for role in assigned if fingerprint(role) in before - after})
+        if before - after:
+            self._record(key, after)
+
+    def _record(self, key: Key, fingerprints: set[str]) -> None:
+        self._realms.update(model.parent(key), {"attributes": {model.RECORDED: sorted(fingerprints)}})
+
+    def _assign(self, key: Key, holder: str, grant: set[Key], revoke: set[Key]) -> None:
+        realm = key[1]
+        for method, roles in (("POST", grant), ("DELETE", revoke)):
             for client, name in sorted(roles):
                 target = "composites" if key[2] == model.ROLE else "role-mappings/realm"
                 if client and key[2] != model.ROLE:

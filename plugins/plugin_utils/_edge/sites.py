@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any
+from urllib.parse import quote
 
 from .._site.inputs import coerce
 from .._site.problems import InvalidError, InvalidValueError, schema_problems
@@ -43,6 +44,46 @@ _QUANTITIES: Mapping[str, Mapping[str, Any]] = {
     "timeout": {"type": "duration", "unit": "s", "min": "1s"},
     "body_size": {"type": "size", "unit": "B", "min": "1KiB", "allow": [0]},
 }
+#: The role that the pages of these services require by default, where nginx has single sign-on.
+_MONITORING = {"alertmanager": "admin", "jaeger": "viewer", "prometheus": "viewer"}
+_IDENTITY = {"X-Forwarded-User": "$sso_user", "X-Forwarded-Groups": "$sso_groups"}
+
+
+def _required_group(spec: Mapping[str, Any]) -> str:
+    """Return the role or group that a path requires if nginx has single sign-on, or an empty string."""
+    return str(spec.get("sso", "" if "login" in spec else _MONITORING.get(spec.get("service", ""), "")) or "")
+
+
+def _names(name: str, site: Mapping[str, Any], domain: str) -> list[str]:
+    return site.get("names") or [f"{name}.{domain}" if domain else name]
+
+
+def _validated(declared: Mapping[str, Any]) -> dict[str, Any]:
+    normalized = {str(name): _normalize(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
+    if problems := schema_problems(normalized, "edge", VARIABLE):
+        raise InvalidError(problems)
+    return normalized
+
+
+def protected_names(declared: Mapping[str, Any], domain: str) -> list[str]:
+    """Return the names of the sites that have a path with single sign-on. Raises InvalidError."""
+    sites = {
+        name: site for name, site in _validated(declared).items() if any(map(_required_group, site["paths"].values()))
+    }
+    return [host for name, site in sites.items() for host in _names(name, site, domain)]
+
+
+def _protect(spec: dict[str, Any], key: str, logins: Mapping[str, str] | None) -> None:
+    """Resolve a path's `sso`. logins: the Authorization header for each service; None without single sign-on."""
+    if spec.get("sso") and (logins is None or spec.keys() & {"login", "redirect"}):
+        reason = "this host lacks the service oauth2_proxy" if logins is None else "conflicts with login and redirect"
+        raise invalid_value(f"{key}.sso", spec["sso"], reason, "see docs/sso.md")
+    group = "" if logins is None else _required_group(spec)
+    spec.pop("sso", None)
+    if group:
+        login = (logins or {}).get(spec.get("service", ""))
+        headers = {**_IDENTITY, **({"Authorization": login} if login else {}), **spec.get("request_headers", {})}
+        spec |= {"sso": quote(group, safe=""), "request_headers": headers}
 
 
 def resolve_sites(
@@ -51,13 +92,11 @@ def resolve_sites(
     """Return the data for the nginx.conf template. The `edge_sites` lookup documents the keys.
 
     resolver: the host's resolver. settings: the variables `nginx_headers`, `nginx_directives` and
-    `nginx_trusted_proxies`, without their prefix.
+    `nginx_trusted_proxies`, without their prefix, and the lookup's option `sso`.
 
     :raises InvalidError: the sites or settings are invalid.
     """
-    declared = {str(name): _normalize(site, f"{VARIABLE}.{name}") for name, site in declared.items()}
-    if problems := schema_problems(declared, "edge", VARIABLE):
-        raise InvalidError(problems)
+    declared = _validated(declared)
     inherited = {
         "headers": nginx.parse_headers(settings["headers"] or {}, "nginx_headers"),
         "request_headers": nginx.parse_headers(REQUEST_HEADERS, ""),
@@ -69,6 +108,7 @@ def resolve_sites(
         paths = list[dict[str, Any]]()
         for path, spec in site["paths"].items():
             key, upstream = f"{VARIABLE}.{name}.paths.{path}", ""
+            _protect(spec, key, settings.get("sso"))
             if "service" in spec:
                 port, servers = behind.resolve_service(spec, key, context)
                 upstream = f"{spec['service']}-{port}"
@@ -77,7 +117,7 @@ def resolve_sites(
                 upstream = f"{name}-{len(paths)}"
                 upstreams[upstream] = _servers(spec, key, resolver)
             paths.append({**_location(path, spec, key), **_block(spec, key, site_headers)[0], "upstream": upstream})
-        names = site.get("names") or [f"{name}.{context.domain}" if context.domain else name]
+        names = _names(name, site, context.domain)
         sites.append({"name": name, "names": names, "own": "certificate" in site, "paths": paths, **block})
     _check_unique_names(sites)
     blocks = [block for site in declared.values() for block in (site, *site["paths"].values())]

@@ -109,11 +109,12 @@ def _file_problems(realms: Mapping[str, Any], files: Sequence[Mapping[str, Any]]
 
 
 def _bodies(name: str, realm: Mapping[str, Any], file: Mapping[str, Any] | None) -> dict[Key, Body]:
-    """Return a realm's objects. The inventory overrides the file, field by field."""
+    """Return a realm's objects. The inventory overrides the file's fields, and adds to its role assignments."""
     bodies = {key: exports.declarable(key[0], body) for key, body in model.flatten(file)} if file else {}
     for key, body in model.flatten(exports.from_inventory(name, realm)):
-        if key[0] != model.GRANTS or body["roles"] or key not in bodies:
-            bodies[key] = model.merge(bodies.get(key, _DEFAULTS.get(key[0], {})), model.fields(key[0], body))
+        if key[0] == model.GRANTS and key in bodies:
+            body["roles"] += [role for role in bodies[key]["roles"] if role not in body["roles"]]
+        bodies[key] = model.merge(bodies.get(key, _DEFAULTS.get(key[0], {})), model.fields(key[0], body))
     return bodies
 
 

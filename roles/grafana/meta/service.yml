@@ -13,7 +13,7 @@ secrets:
 certificates:
   grafana: {owner: grafana, usage: [server, client], names: [grafana], ports: [web]}
 connects: {prometheus: web, elasticsearch: http, loki: http, jaeger: web}
-reads: [prometheus/web, logs/reader, grafana_database/password]
+reads: [prometheus/web, logs/reader, grafana_database/password, keycloak/sso_grafana]
 probe: {port: web, path: /api/health}
 inputs:
   grafana_teams: {email: str, folders: dict}

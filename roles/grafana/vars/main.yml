@@ -34,6 +34,25 @@ __grafana_own_connection: >-
   {{ grafana_settings.database | default({}, true)
   | select('in', ['type', 'url', 'connection_string', 'host', 'name', 'user', 'password', 'ssl_mode', 'ca_cert_path', 'migration_locking']) }}
 
+# Single sign-on. Someone with neither role cannot log in.
+__grafana_sso: "{{ lookup('holdfast.platform.sso', 'grafana') }}"
+__grafana_sso_settings:
+  auth.generic_oauth:
+    enabled: true
+    name: Keycloak
+    client_id: "{{ __grafana_sso.client }}"
+    client_secret: $__file{/etc/holdfast/grafana/sso}
+    scopes: openid profile email
+    auth_url: "{{ __grafana_sso.issuer }}/protocol/openid-connect/auth"
+    token_url: "{{ __grafana_sso.issuer }}/protocol/openid-connect/token"
+    api_url: "{{ __grafana_sso.issuer }}/protocol/openid-connect/userinfo"
+    tls_client_ca: "{{ '/etc/holdfast/grafana/sso.crt' if __grafana_sso.ca else '' }}"
+    use_pkce: true
+    use_refresh_token: true
+    login_attribute_path: preferred_username
+    role_attribute_path: contains(groups[*], 'admin') && 'Admin' || contains(groups[*], 'viewer') && 'Viewer' || ''
+    role_attribute_strict: true
+
 __grafana_files: >-
   {{ __grafana_static_files | combine(grafana_dashboards | holdfast.platform.grafana_dashboards('/etc/holdfast/grafana/dashboards'), __grafana_imported) }}
 __grafana_imported: >-
@@ -47,6 +66,8 @@ __grafana_static_files:
   /etc/holdfast/grafana/password: {group: grafana, mode: "0640", effect: none, content: "{{ lookup('holdfast.platform.secret', 'grafana/admin') }}\n"}
   /etc/holdfast/grafana/key: {group: grafana, mode: "0640", content: "{{ lookup('holdfast.platform.secret', 'grafana/key') }}"}
   /etc/holdfast/grafana/database: {group: grafana, mode: "0640", when: "{{ __grafana_has_database }}"}
+  /etc/holdfast/grafana/sso: {group: grafana, mode: "0640", content: "{{ __grafana_sso.secret | default('') }}", when: "{{ __grafana_sso | length > 0 }}"}
+  /etc/holdfast/grafana/sso.crt: {content: "{{ __grafana_sso.ca | default('') }}", when: "{{ __grafana_sso.ca | default('') | length > 0 }}"}
   /etc/holdfast/grafana/queries.yml: {unit: null, effect: none}       # used only by promtool
 __grafana_data_sources: >-
   {{ (lookup('ansible.builtin.template', 'etc/grafana/provisioning/datasources/holdfast.yml.j2') | from_yaml).datasources

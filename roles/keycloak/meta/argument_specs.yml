@@ -8,15 +8,17 @@ argument_specs:
       keycloak_members:
         type: list
         elements: dict
-        description: Defaults to the group `keycloak`.
+        description: Hosts of the cluster, each with `name`, `address`, `zone` and `fqdn`. Defaults to the group `keycloak`.
       keycloak_url:
         type: str
-        description: Defaults to the members' common name and port.
+        description: The address that browsers and applications use, which is also the issuer of all tokens. Changing it invalidates
+          them. Defaults to the members' common name and port.
         default: https://keycloak.<site_domain | default('internal')>:<lookup('holdfast.platform.port', 'keycloak', 'https')>
       keycloak_proxies:
         type: list
         elements: str
-        description: Defaults to the site's nginx and Kong hosts.
+        description: Addresses or networks of the reverse proxies whose X-Forwarded headers are trusted. Defaults to the site's
+          nginx and Kong hosts.
       keycloak_version:
         description: Exact version, such as 26.7.3. If empty, the lock file decides. A running cluster keeps its version until
           an upgrade.
@@ -59,11 +61,18 @@ argument_specs:
         default: tokens
       keycloak_rotation_phase:
         type: str
-        description: Defaults to the phase of the running rotation.
-        default: rotation_phase | default('added')
+        description: Phase that the `rotate` operation performs; playbooks/rotate.yml sets it.
+        choices:
+          - added
+          - verified
+          - switched
+          - drained
+          - retired
+        default: added
       keycloak_rotation_take_over:
         type: bool
-        description: Defaults to `rotate_take_over`.
+        description: Whether to break the lock of a rotation whose controller is known to be dead; `holdfast rotate SECRET
+          -e rotate_take_over=true` sets it.
         default: false
   verify:
     short_description: Check a Keycloak cluster

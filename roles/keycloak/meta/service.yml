@@ -1,7 +1,7 @@
 ---
 # Service descriptor for Keycloak. Its data is in the PostgreSQL database `keycloak`.
 tier: app
-kind: stateless
+kind: replicated
 after: [etcd, postgresql]
 ports:
   https: {number: 8443}
@@ -17,6 +17,9 @@ secrets:
   admin: {length: 32, rotation: replace}                      # password of the user `admin` in the master realm
   service: {length: 40, rotation: dual}                       # Holdfast's service account
   signing_keys: {length: 32, rotation: dual}                  # a new value gives every realm a new RSA key
+  sso_grafana: {length: 40, rotation: dual}                   # the clients of single sign-on
+  sso_pages: {length: 40, rotation: dual}
+  sso_vault: {length: 40, rotation: dual}
   database: {length: 32, rotation: alternate}
   etcd: {length: 32, rotation: alternate}
 certificates:

@@ -90,17 +90,18 @@ __keycloak_files:
   /etc/systemd/system/keycloak.service: {effect: none}
 
 # The site's declarations.
+__keycloak_realms: "{{ lookup('holdfast.platform.sso', 'keycloak') | combine(keycloak_realms, recursive=true, list_merge='append_rp') }}"
 __keycloak_declared:
   keycloak_url: "{{ keycloak_url }}"
   keycloak_settings: "{{ keycloak_settings }}"
-  keycloak_realms: "{{ keycloak_realms }}"
+  keycloak_realms: "{{ __keycloak_realms }}"
 __keycloak_exports: >-
-  {{ query('holdfast.platform.documents', keycloak_realms.values() | selectattr('file', 'defined') | map(attribute='file'), variable='keycloak_realms') }}
+  {{ query('holdfast.platform.documents', __keycloak_realms.values() | selectattr('file', 'defined') | map(attribute='file'), variable='keycloak_realms') }}
 __keycloak_problems: >-
   {{ __keycloak_declared | holdfast.platform.keycloak_problems or __keycloak_declared | holdfast.platform.keycloak_problems(files=__keycloak_exports) }}
 __keycloak_objects: >-
-  {{ keycloak_realms | holdfast.platform.keycloak_objects(
-       files=__keycloak_exports, accounts=lookup('holdfast.platform.accounts', 'keycloak', keycloak_realms | holdfast.platform.keycloak_secrets)) }}
+  {{ __keycloak_realms | holdfast.platform.keycloak_objects(
+       files=__keycloak_exports, accounts=lookup('holdfast.platform.accounts', 'keycloak', __keycloak_realms | holdfast.platform.keycloak_secrets)) }}
 
 # Backups of the database.
 __keycloak_backups: "{{ lookup('holdfast.platform.backup_repositories', 'postgresql') | length > 0 }}"

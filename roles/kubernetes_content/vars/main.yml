@@ -7,7 +7,9 @@ __kubernetes_content_declared:
   kubernetes_content_pools: "{{ kubernetes_content_pools }}"
   kubernetes_content_nodes: "{{ kubernetes_content_nodes }}"
   kubernetes_content_namespaces: "{{ kubernetes_content_namespaces }}"
-  kubernetes_content_access: "{{ kubernetes_content_access }}"
+  kubernetes_content_access: >-
+    {{ {'cluster-admin': ['sso:admin'], 'view': ['sso:viewer']} | combine(kubernetes_content_access, list_merge='append_rp')
+    if lookup('holdfast.platform.sso', 'kubernetes') else kubernetes_content_access }}
   kubernetes_content_priority_classes: "{{ kubernetes_content_priority_classes }}"
   kubernetes_content_storage_classes: "{{ kubernetes_content_storage_classes }}"
   kubernetes_content_local_volumes: "{{ kubernetes_content_local_volumes }}"

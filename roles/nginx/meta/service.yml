@@ -2,7 +2,7 @@
 # Service descriptor for nginx, the reverse proxy that clients connect to.
 tier: edge
 kind: replicated
-after: [base, consul_names]                    # backends may have names in Consul
+after: [base, consul_names, oauth2_proxy]      # backends may have names in Consul
 ports:
   http: {number: 80}
   https: {number: 443}
@@ -13,6 +13,7 @@ flows:
   - {from: clients, to: https}
 certificates:
   nginx: {owner: root, usage: [server, client], ports: [https, metrics]}
+reads: [alertmanager/web, prometheus/web]      # only with single sign-on
 metrics: {port: metrics}
 probe: {port: https, path: /-/ready}
 inputs:

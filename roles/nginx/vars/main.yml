@@ -17,7 +17,16 @@ __nginx_ca_file: "{{ __nginx_pki }}/ca.crt"
 __nginx_ready: "https://{{ __nginx_address }}:{{ __nginx_https }}/-/ready"
 __nginx_config: >-
   {{ lookup('holdfast.platform.edge_sites', nginx_sites, headers=nginx_headers, directives=nginx_directives,
-            trusted_proxies=nginx_trusted_proxies | holdfast.platform.listed, resolver=__nginx_resolver.stdout | default('')) }}
+            trusted_proxies=nginx_trusted_proxies | holdfast.platform.listed, resolver=__nginx_resolver.stdout | default(''),
+            sso=__nginx_logins if 'oauth2_proxy' in group_names else none) }}
+# After single sign-on, nginx logs in to the monitoring services.
+__nginx_logins: >-
+  {%- set logins = {} -%}
+  {%- for service in ['alertmanager', 'prometheus'] if lookup('holdfast.platform.hosts', service) -%}
+  {%- set login = lookup('holdfast.platform.user', service ~ '/web', 'admin') ~ ':' ~ lookup('holdfast.platform.secret', service ~ '/web') -%}
+  {%- set _ = logins.update({service: 'Basic ' ~ login | b64encode}) -%}
+  {%- endfor -%}
+  {{ logins }}
 __nginx_ejection: >-
   max_fails={{ nginx_max_fails | holdfast.platform.typed('nginx_max_fails') }}
   fail_timeout={{ nginx_fail_timeout | holdfast.platform.typed('nginx_fail_timeout') }}s

@@ -3,7 +3,7 @@
 title: Vault
 tier: data
 kind: quorum
-after: [etcd, postgresql]
+after: [etcd, postgresql, keycloak, kong, nginx]      # Vault contacts the issuer when single sign-on is configured
 ports:
   api: {number: 8200}
   cluster: {number: 8201, closed: true}
@@ -21,6 +21,7 @@ secrets:
   etcd: {length: 32, rotation: alternate}
 certificates:
   vault: {owner: vault, group: vault, usage: [server, client], names: [vault], ports: [api]}
+reads: [keycloak/sso_vault]
 login: {port: api}
 probe: {port: api, path: /v1/sys/leader}
 metrics: {port: metrics, path: /v1/sys/metrics}

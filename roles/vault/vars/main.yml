@@ -105,9 +105,9 @@ __vault_declared:
   vault_product: "{{ vault_product }}"
   vault_unseal: "{{ vault_unseal }}"
   vault_transit: "{{ vault_transit }}"
-  vault_policies: "{{ vault_policies }}"
+  vault_policies: "{{ __vault_sso_policies | combine(vault_policies) if __vault_sso else vault_policies }}"
   vault_mounts: "{{ vault_mounts }}"
-  vault_auth: "{{ vault_auth }}"
+  vault_auth: "{{ {'sso': __vault_sso_method} | combine(vault_auth, recursive=true) if __vault_sso else vault_auth }}"
   vault_approles: "{{ vault_approles }}"
   vault_databases: "{{ vault_databases }}"
 __vault_problems: >-
@@ -117,6 +117,29 @@ __vault_objects: >-
   {{ __vault_declared | holdfast.platform.vault_objects(
        accounts=lookup('holdfast.platform.accounts', 'vault', vault_approles), postgresql=__vault_postgresql if vault_databases else {}) }}
 __vault_issuers: "{{ vault_mounts | dict2items | selectattr('value.domains', 'defined') }}"
+
+# Single sign-on. A viewer sees what exists, but no secret.
+__vault_sso: "{{ lookup('holdfast.platform.sso', 'vault') }}"
+__vault_sso_policies:
+  sso-admin: {"*": [create, read, update, patch, delete, list, sudo]}
+  sso-viewer: {sys/mounts: [read], sys/auth: [read], sys/policies/acl/*: [read, list], +/metadata/*: [list]}
+__vault_sso_role:
+  user_claim: sub
+  claim_mappings: {preferred_username: username}
+  allowed_redirect_uris: "{{ __vault_sso.callbacks }}"
+  token_ttl: 1h
+  token_max_ttl: 8h
+__vault_sso_method:
+  type: oidc
+  config:
+    oidc_discovery_url: "{{ __vault_sso.issuer }}"
+    oidc_discovery_ca_pem: "{{ __vault_sso.ca }}"
+    oidc_client_id: "{{ __vault_sso.client }}"
+    oidc_client_secret: "{{ __vault_sso.secret }}"
+    default_role: viewer
+  roles:
+    admin: "{{ __vault_sso_role | combine({'bound_claims': {'groups': 'admin'}, 'token_policies': ['sso-admin']}) }}"
+    viewer: "{{ __vault_sso_role | combine({'bound_claims': {'groups': 'viewer'}, 'token_policies': ['sso-viewer']}) }}"
 
 # The driver finds the leader among the members' poolers.
 __vault_database_hosts: "{{ lookup('holdfast.platform.hosts', 'postgresql') }}"

@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.plugin_utils._keycloak import sso
 from tests.integration.keycloak.conftest import SECRET, Server
 
 pytestmark = pytest.mark.full
@@ -164,3 +165,32 @@ def test_two_hundred_clients_have_nothing_to_change(keycloak: Server) -> None:
     started = time.monotonic()
     assert keycloak.apply(realms)["steps"] == []
     print(f"200 clients: {time.monotonic() - started:.1f} s")
+
+
+def test_a_group_from_the_console_keeps_its_own_roles_and_loses_the_declared_ones(keycloak: Server) -> None:
+    def roles() -> list[str]:
+        return sorted(role["name"] for role in keycloak.call("GET", assignments))
+
+    realm: dict[str, Any] = {"roles": {"own": None, "declared": None}}
+    keycloak.apply({"eight": realm})
+    keycloak.call("POST", "/eight/groups", {"name": "ops"})
+    assignments = f"/eight/groups/{keycloak.call('GET', '/eight/groups')[0]['id']}/role-mappings/realm"
+    keycloak.call("POST", assignments, [keycloak.call("GET", "/eight/roles/own")])
+    keycloak.apply({"eight": {**realm, "groups": {"/ops": {"realmRoles": ["declared"]}}}})
+    assert roles() == ["declared", "own"]
+    keycloak.apply({"eight": realm})
+    assert roles() == ["own"]
+    assert keycloak.apply({"eight": realm})["steps"] == []
+
+
+def test_single_sign_on_puts_roles_and_groups_into_one_claim(keycloak: Server) -> None:
+    realm = sso.realm({"admins": ["/ops"]}, {"kubernetes": ["http://localhost:8000"], "vault": []})
+    realm["groups"]["/ops/oncall"] = {}
+    keycloak.apply({"nine": realm})
+    assert keycloak.apply({"nine": realm})["steps"] == []
+    keycloak.call("POST", "/nine/users", {"username": "olga", "enabled": True, "groups": ["/ops/oncall"]})
+    user, client = (
+        keycloak.call("GET", f"/nine/{query}")[0]["id"] for query in ("users", "clients?clientId=kubernetes")
+    )
+    token = keycloak.call("GET", f"/nine/clients/{client}/evaluate-scopes/generate-example-id-token?userId={user}")
+    assert sorted(token["groups"]) == ["/ops/oncall", "admin", "viewer"]

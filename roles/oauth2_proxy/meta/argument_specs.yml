@@ -1,0 +1,22 @@
+---
+argument_specs:
+  main:
+    short_description: Check the logins of nginx's protected paths
+    version_added: 0.3.0
+    description: The variables of defaults/main.yml, with their types.
+    options:
+      oauth2_proxy_version:
+        description: Exact version, such as 7.15.6. If empty, the lock file decides.
+        type: str
+        default: ''
+      oauth2_proxy_mirror_url:
+        description: Mirror URL for the binary. If empty, the controller uploads it.
+        type: str
+        default: ''
+      oauth2_proxy_session:
+        type: raw
+        default: 1h
+  verify:
+    short_description: Check OAuth2 Proxy
+    description: Takes the variables of the main entry point. Read-only.
+    options: {}
