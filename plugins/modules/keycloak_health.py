@@ -39,7 +39,13 @@ EXAMPLES = r"""
     secrets: ["{{ lookup('holdfast.platform.secret', 'keycloak/service') }}"]
 """
 
-RETURN = ""
+RETURN = r"""
+members:
+  description: The members that were checked.
+  type: list
+  elements: str
+  returned: success
+"""
 
 from collections.abc import Mapping
 from contextlib import closing
@@ -78,7 +84,7 @@ def main() -> None:
     module = AnsibleModule(argument_spec={**ACCESS, **options}, supports_check_mode=True)
     if problems := until(lambda: check(module.params), GRACE_PERIOD, pause=2):
         module.fail_json(msg="; ".join(problems))
-    module.exit_json(changed=False)
+    module.exit_json(changed=False, members=list(module.params["members"]))
 
 
 if __name__ == "__main__":

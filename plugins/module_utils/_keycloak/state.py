@@ -108,7 +108,7 @@ def token_lifespan(live: Mapping[Key, Body]) -> int:
     clients = [
         body.get("attributes", {}).get("access.token.lifespan") for key, body in live.items() if key[0] == model.CLIENT
     ]
-    return max([0, *realms, *(int(seconds) for seconds in clients if str(seconds).isdigit())])
+    return max((int(seconds) for seconds in (*realms, *clients) if str(seconds).isdigit()), default=0)
 
 
 class Reconciler:

@@ -32,7 +32,7 @@ _POLICY = "holdfast-secret-rotation"
 _TEN_YEARS = 10 * 365 * 86400
 _PERIODS = {"expiration-period": _TEN_YEARS, "rotated-expiration-period": _TEN_YEARS, "remaining-rotation-period": 0}
 _CONDITION = {"attributes": json.dumps([{"key": ROTATING, "value": "true"}])}
-_ROTATION = {
+_ROTATION: dict[str, Body] = {
     "profiles": {"executors": [{"executor": "secret-rotation", "configuration": _PERIODS}]},
     "policies": {
         "enabled": True,

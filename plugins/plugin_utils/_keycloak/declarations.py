@@ -122,11 +122,11 @@ def objects(
     realms: Mapping[str, Any], *, files: Sequence[Mapping[str, Any]], accounts: Sequence[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
     """Return the objects of the realms, and Holdfast's own. accounts: the values of the `secret_names`."""
-    realms, values = plain(realms), {account["name"]: account["passwords"] for account in plain(accounts)}
-    realms.setdefault(MASTER, {}).setdefault("clients", {})[SERVICE_ACCOUNT] = _OWN_CLIENT
+    declared, values = plain(realms), {account["name"]: account["passwords"] for account in plain(accounts)}
+    declared.setdefault(MASTER, {}).setdefault("clients", {})[SERVICE_ACCOUNT] = _OWN_CLIENT
     exported = {file["content"]["realm"]: exports.unmasked(file["content"]) for file in plain(files)}
     found: dict[Key, dict[str, Any]] = {}
-    for name, realm in realms.items():
+    for name, realm in declared.items():
         found |= {key: {"body": body} for key, body in _bodies(name, realm, exported.get(name)).items()}
         if name in exported:
             found[model.REALM, name]["export"] = json.dumps(exported[name])
@@ -134,7 +134,7 @@ def objects(
         for position, value in enumerate(values[SIGNING_KEYS]):
             config = {"active": ["false" if position else "true"], "priority": ["100"]}
             found[model.SIGNING_KEY, name, model.KEY_PREFIX + fingerprint(value)] = {"body": {"config": config}}
-    for key, secret in _secrets(realms):
+    for key, secret in _secrets(declared):
         if key[0] == model.SECRET:
             found[key] = {"secrets": values[secret]}
         else:

@@ -31,13 +31,16 @@ argument_specs:
       keycloak_providers:
         type: list
         elements: path
+        description: Paths on the members of JAR files with themes or extensions.
         default: []
       keycloak_heap:
         type: raw
+        description: Maximum size of the Java heap. The process needs about 400 MiB more.
         default: 1GiB
       keycloak_java_options:
         type: list
         elements: str
+        description: Additional options for the JVM.
         default: []
       keycloak_settings:
         description: Additional server options, by their names in keycloak.conf. Options that the cluster depends on are rejected.
@@ -55,9 +58,12 @@ argument_specs:
         default: ''
       keycloak_key_publication:
         type: raw
+        description: How long a new signing key is published before it signs. Applications must reload the realm's keys within
+          this time.
         default: 10m
       keycloak_key_retirement:
         type: raw
+        description: How long the previous signing key stays valid. With `tokens`, the longest lifespan of an access token.
         default: tokens
       keycloak_rotation_phase:
         type: str

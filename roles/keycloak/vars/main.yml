@@ -52,7 +52,7 @@ __keycloak_options: >-
 __keycloak_default_settings:
   event-metrics-user-enabled: true
   feature-client-secret-rotation: enabled
-  proxy-headers: "{{ 'xforwarded' if keycloak_proxies else '' }}"
+  proxy-headers: "{{ 'xforwarded' if keycloak_proxies | holdfast.platform.listed else '' }}"
   proxy-trusted-addresses: "{{ keycloak_proxies | holdfast.platform.listed }}"
   truststore-paths: "{{ __keycloak_pki }}/ca.crt"
   shutdown-delay: 3s                # proxies close their connections during this time

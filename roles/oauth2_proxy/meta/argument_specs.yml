@@ -15,6 +15,8 @@ argument_specs:
         default: ''
       oauth2_proxy_session:
         type: raw
+        description: How long a login is valid. After that, the browser returns to Keycloak, so this is also how long a revoked
+          role keeps working.
         default: 1h
   verify:
     short_description: Check OAuth2 Proxy

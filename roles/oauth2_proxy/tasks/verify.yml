@@ -6,4 +6,4 @@
     urls:
       - url: "{{ __oauth2_proxy_sso.issuer }}/protocol/openid-connect/certs"
         ca: "{{ '/etc/holdfast/oauth2_proxy/ca.crt' if __oauth2_proxy_sso.ca else omit }}"
-        failure_message: logins fail, because this host cannot reach keycloak_url or does not trust its certificate (site_sso.ca)
+        failure_message: logins fail, because this host cannot reach Keycloak or does not trust its certificate (site_sso.ca)

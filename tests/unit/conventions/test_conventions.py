@@ -69,7 +69,7 @@ def test_services_that_install_mirror_artifacts_declare_binaries() -> None:
     services = services_catalogue.load([ROOT / "roles"]).services.values()
     artifact_call = "holdfast.platform.artifact:"
     artifact_users = {
-        role.name for role in ROLES for path in role.rglob("tasks/*.yml") if artifact_call in path.read_text()
+        role.name for role in ROLES for path in role.rglob("tasks/**/*.yml") if artifact_call in path.read_text()
     }
     # Control plane members are also nodes, and the node role installs their etcd.
     assert {service.name for service in services if service.binaries} == artifact_users | {"kubernetes"}

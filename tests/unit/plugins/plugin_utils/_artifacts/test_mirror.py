@@ -146,7 +146,7 @@ def test_build_that_differs_from_the_pinned_checksum_is_rejected(tmp_path: Path,
 def test_listing_shows_the_source_of_every_artifact(tmp_path: Path, go: FakeGo) -> None:
     lock = artifact_lock.load()
     rows = mirror(tmp_path).list_downloads(lock.artifacts.values())
-    assert {row["artifact"] for row in rows} == set(lock.artifacts)
+    assert {row["artifact"] for row in rows} == {name for name, artifact in lock.artifacts.items() if artifact.build}
     assert {
         "artifact": "etcd",
         "version": "3.6.8",

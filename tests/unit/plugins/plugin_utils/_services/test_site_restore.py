@@ -113,15 +113,21 @@ def steps(*, plan_only):
 def test_every_service_is_restored_after_its_dependencies_and_before_it_starts() -> None:
     order, services = steps(plan_only=False), catalogue.load().services.values()
     for service in services:
-        first = ("restore" if "restore" in service.operations else "main", service.name)
+        first = ("restore" if service.has_own_restore else "main", service.name)
         assert all(order.index(("main", name)) < order.index(first) for name in service.after), service.name
         if first[0] == "restore":
             own = [("prepare", service.name), ("plan", ""), first, ("main", service.name)]
             assert sorted(own, key=order.index) == own
+    assert ("restore", "keycloak") not in order  # its data comes back with PostgreSQL's
     assert order[-2:] == [("verify", ""), ("finish", "")]
 
 
 def test_planning_starts_no_service_with_data() -> None:
     order = steps(plan_only=True)
-    assert {name for step, name in order if step == "main"} == {"base", "backup_store", "kubernetes_node"}
+    assert {name for step, name in order if step == "main"} == {
+        "base",
+        "backup_store",
+        "kubernetes_node",
+        "oauth2_proxy",
+    }
     assert order[-1] == ("plan", "")
