@@ -75,7 +75,7 @@ def check(params: Mapping[str, Any]) -> list[str]:
             problems.append(f"{name}: {error}")
         else:
             temporary = [one["clientId"] for one in clients if "is_temporary_admin" in one["attributes"]]
-            problems += [f"the temporary administrator {client} still exists; deploy again" for client in temporary]
+            problems += [f"the temporary administrator {client} still exists" for client in temporary]
     return list(dict.fromkeys([*problems, *cluster.split(members)]))
 
 

@@ -37,9 +37,14 @@ options:
     type: str
     default: ""
   options:
-    description: The server options that need a new build when they change.
-    type: dict
-    default: {}
+    description: Names of server options. The build fails if its version lacks one.
+    type: list
+    elements: str
+    default: []
+  checksum:
+    description: A checksum of the options that need a new build when they change.
+    type: str
+    default: ""
   providers:
     description: Paths of JAR files to include in the build.
     type: list
@@ -111,7 +116,7 @@ def apply(params: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     """Return the module's result. Raises Failed."""
     active, tool = builds.active(), builds.Tool(params["java"], params["timeout"])
     deployed = builds.version_of(active) if active else ""
-    home = builds.home_for(params["version"] or deployed, params["options"], params["providers"])
+    home = builds.home_for(params["version"] or deployed, params["checksum"], params["providers"])
     changed, incompatibility = False, ""
     if params["state"] == "built":
         changed = not builds.is_complete(home)
@@ -138,7 +143,8 @@ def main() -> None:
         argument_spec={
             "state": {"type": "str", "choices": ["inspected", "built", "bootstrapped"], "required": True},
             "version": {"type": "str", "default": ""},
-            "options": {"type": "dict", "default": {}},
+            "options": {"type": "list", "elements": "str", "default": []},
+            "checksum": {"type": "str", "default": ""},
             "providers": {"type": "list", "elements": "path", "default": []},
             "configuration": {"type": "str", "default": "", "no_log": True},
             "java": {"type": "dict", "default": {}},

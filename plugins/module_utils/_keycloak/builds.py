@@ -42,12 +42,12 @@ def version_of(home: Path) -> str:
     return home.name.rpartition("-")[0]
 
 
-def home_for(version: str, options: Mapping[str, Any], providers: Sequence[str]) -> Path:
+def home_for(version: str, checksum: str, providers: Sequence[str]) -> Path:
     """Return the directory of a build. Raises Failed if a provider is missing."""
     if missing := [provider for provider in providers if not Path(provider).is_file()]:
         raise Failed(f"keycloak_providers: {', '.join(missing)} does not exist on this host")
-    checksums = run(["sha256sum", "--", *providers]).out if providers else ""
-    return ROOT / f"{version}-{fingerprint([options, checksums])}"
+    contents = run(["sha256sum", "--", *providers]).out if providers else ""
+    return ROOT / f"{version}-{fingerprint([checksum, contents])}"
 
 
 def is_complete(home: Path) -> bool:

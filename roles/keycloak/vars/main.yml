@@ -47,11 +47,16 @@ __keycloak_login: "{{ lookup('holdfast.platform.credentials', __keycloak_logins)
 
 # The server options: defaults, then the site's settings, then the reserved settings.
 __keycloak_options: >-
-  {{ __keycloak_default_settings | combine(keycloak_settings | holdfast.platform.unreserved('keycloak_settings', __keycloak_reserved_settings),
+  {{ __keycloak_default_settings | combine(__keycloak_build_settings,
+                                           keycloak_settings | holdfast.platform.unreserved('keycloak_settings', __keycloak_reserved_settings),
                                            __keycloak_reserved_settings) }}
-__keycloak_default_settings:
+__keycloak_build_settings:
+  db: postgres
+  health-enabled: true
+  metrics-enabled: true
   event-metrics-user-enabled: true
   feature-client-secret-rotation: enabled
+__keycloak_default_settings:
   proxy-headers: "{{ 'xforwarded' if keycloak_proxies | holdfast.platform.listed else '' }}"
   proxy-trusted-addresses: "{{ keycloak_proxies | holdfast.platform.listed }}"
   truststore-paths: "{{ __keycloak_pki }}/ca.crt"
@@ -77,9 +82,10 @@ __keycloak_reserved_settings:
   db-password: "{{ __keycloak_login.password }}"
 __keycloak_java: {JAVA_OPTS_KC_HEAP: "-Xms64m -Xmx{{ keycloak_heap | holdfast.platform.typed('keycloak_heap') }}m",
                   JAVA_OPTS_APPEND: "{{ keycloak_java_options | holdfast.platform.listed | join(' ') }}"}
-# Only Keycloak knows which options are part of a build, so each of the site's settings counts. A build checks their names.
+# Only Keycloak knows which options are part of a build, so each of the site's settings counts. Their values may be secret.
 __keycloak_build:
-  options: "{{ {'db': 'postgres'} | combine(keycloak_settings) }}"
+  options: "{{ keycloak_settings | list }}"
+  checksum: "{{ __keycloak_build_settings | combine(keycloak_settings) | holdfast.platform.keycloak_conf | hash('sha256') }}"
   providers: "{{ keycloak_providers | holdfast.platform.listed }}"
   java: "{{ __keycloak_java }}"
 __keycloak_home: "{{ __keycloak_built.home | default(__keycloak_host.home) }}"

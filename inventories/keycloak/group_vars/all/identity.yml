@@ -24,7 +24,7 @@ keycloak_realms:
         roles:
           manager: {}
         mappers:
-          groups: {type: oidc-group-membership-mapper, config: {claim.name: groups, access.token.claim: true}}
+          groups: {type: oidc-group-membership-mapper, config: {claim.name: groups, full.path: true, access.token.claim: true}}
 
 postgresql_databases: {keycloak: {}, shop: {}}
 postgresql_roles:

@@ -218,14 +218,15 @@ def test_artifact_without_a_release_cannot_be_pinned(tmp_path: Path) -> None:
         lock.load(file)
 
 
-def test_release_with_only_an_md5_is_verified_and_pinned_by_its_sha256(site: Site, vendor: Vendor) -> None:
+@pytest.mark.parametrize("kind", ["md5", "sha1"])
+def test_release_with_a_weak_checksum_is_verified_and_pinned_by_its_sha256(site: Site, vendor: Vendor, kind) -> None:
     published = vendor.publish("1.0.0")
-    site.edit("/sums", "/demo.tgz.md5")
-    vendor.files["/v1.0.0/amd64/demo.tgz.md5"] = b"0" * 32
-    with pytest.raises(Failed, match=r"demo\.tgz has the MD5 checksum \w+, which is not that in https.*\.md5"):
+    site.edit("/sums", f"/demo.tgz.{kind}")
+    vendor.files[f"/v1.0.0/amd64/demo.tgz.{kind}"] = b"0" * 32
+    with pytest.raises(Failed, match=rf"demo\.tgz has the {kind.upper()} checksum \w+, which is not that in https"):
         site.fill()
-    md5 = hashlib.md5(vendor.files["/v1.0.0/amd64/demo.tgz"], usedforsecurity=False).hexdigest()
-    vendor.files["/v1.0.0/amd64/demo.tgz.md5"] = f"{md5}\n".encode()
+    checksum = hashlib.new(kind, vendor.files["/v1.0.0/amd64/demo.tgz"], usedforsecurity=False).hexdigest()
+    vendor.files[f"/v1.0.0/amd64/demo.tgz.{kind}"] = f"{checksum}\n".encode()
     site.fill()
     assert site.deploy() == ["demo"]
     assert site.pin(["amd64"]) == {origin: pin for origin, pin in published.items() if "arm64" not in origin}
