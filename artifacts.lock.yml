@@ -328,6 +328,8 @@ artifacts:
         oauth2-proxy: github.com/oauth2-proxy/oauth2-proxy/v7
       modules:
         github.com/oauth2-proxy/oauth2-proxy/v7: v{version}
+      sha256:
+        amd64: d3f77220fcc9b7e2ec11226126b5dab8fb4f9e5887cb88483dd79e196345039e
 
   # The object store. Its Go module has no tags for these releases, so a source build uses a commit that reports this version.
   seaweedfs:

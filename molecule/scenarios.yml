@@ -48,7 +48,7 @@ scenarios:
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
   total_loss: {minutes: 44, command: micromamba}
-  total_loss_full: {minutes: 46, mirror: *full, command: micromamba}
+  total_loss_full: {minutes: 31, mirror: *full, command: micromamba}
   vault: {minutes: 21, command: go}
 
 # Aliases accepted by SCENARIO=.

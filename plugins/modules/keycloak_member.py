@@ -16,7 +16,8 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: partial
-    description: A build that does not exist yet is not checked for compatibility.
+    description: Reports whether a build or a bootstrap is due.
+    details: A build that does not exist yet is not checked for compatibility.
   diff_mode:
     support: none
     description: The module does not return a diff.

@@ -16,7 +16,8 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: partial
-    description: Validates O(time), and reads no backup.
+    description: Validates O(time).
+    details: No backup is read.
   diff_mode:
     support: none
     description: The module does not return a diff.

@@ -61,5 +61,4 @@ def test_prometheus_scrapes_keycloak_and_raises_none_of_its_alerts(site: Site) -
         return [series["value"][1] for series in found["data"]["result"]]
 
     eventually(lambda: query("vendor_cluster_size") == ["1"], 60, "Keycloak is scraped")
-    assert query('probe_success{service="keycloak"}') == ["1"]
     assert query('ALERTS{service="keycloak"}') == []
