@@ -11,6 +11,15 @@ import pytest
 from molecule.sso.conftest import Site, status
 from tests.waiting import eventually
 
+#: A backend that returns the request's headers.
+ECHO = """import http.server as http, json
+class Echo(http.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps({name.title(): value for name, value in self.headers.items()}).encode())
+http.HTTPServer(("127.0.0.1", 8099), Echo).serve_forever()"""
+
 
 def test_one_login_opens_all_monitoring_pages_for_an_administrator(site: Site) -> None:
     page = site.open("prometheus", "olga", "/api/v1/query?query=up&time=1")
@@ -25,10 +34,15 @@ def test_a_viewer_sees_prometheus_but_cannot_reach_alertmanager(site: Site) -> N
     assert page.goto("https://alerts.sso.internal/api/v2/status").status == 403
 
 
-def test_a_path_admits_only_its_group(site: Site) -> None:
-    site.keycloak.lab.run("edge-a1", "mkdir -p /srv/reports; echo revenue > /srv/reports/index.html")
+def test_a_path_admits_only_its_group_and_tells_the_backend_who_it_is(site: Site) -> None:
+    site.keycloak.lab.run("edge-a1", "cat > /run/echo.py; systemd-run -p RuntimeMaxSec=300 python3 /run/echo.py", ECHO)
     page = site.open("reports", "sam")
-    assert page.inner_text("body") == "revenue"
+    page.evaluate("document.cookie = 'theme=dark'")
+    page.set_extra_http_headers({"X-Forwarded-User": "olga"})
+    seen, public = (page.goto(f"https://reports.sso.internal{path}").json() for path in ("/", "/public/"))
+    assert (seen["X-Forwarded-User"], seen["X-Forwarded-Groups"]) == ("sam", "/sales & marketing")
+    assert "X-Forwarded-User" not in public
+    assert seen["Cookie"].strip("; ") == public["Cookie"].strip("; ") == "theme=dark"
     assert page.goto("https://prometheus.sso.internal/api/v1/targets").status == 403
     assert status(site.open("reports", "olga"), "/") == 403
 

@@ -46,7 +46,8 @@ _QUANTITIES: Mapping[str, Mapping[str, Any]] = {
 }
 #: The role that the pages of these services require by default, where nginx has single sign-on.
 _MONITORING = {"alertmanager": "admin", "jaeger": "viewer", "prometheus": "viewer"}
-_IDENTITY = {"X-Forwarded-User": "$sso_user", "X-Forwarded-Groups": "$sso_groups"}
+#: Headers for all backends of a protected site. A backend could use the session's cookie on other sites.
+_IDENTITY = {"X-Forwarded-User": "$sso_user", "X-Forwarded-Groups": "$sso_groups", "Cookie": "$other_cookies"}
 
 
 def _required_group(spec: Mapping[str, Any]) -> str:
@@ -82,7 +83,7 @@ def _protect(spec: dict[str, Any], key: str, logins: Mapping[str, str] | None) -
     spec.pop("sso", None)
     if group:
         login = (logins or {}).get(spec.get("service", ""))
-        headers = {**_IDENTITY, **({"Authorization": login} if login else {}), **spec.get("request_headers", {})}
+        headers = {**({"Authorization": login} if login else {}), **spec.get("request_headers", {})}
         spec |= {"sso": quote(group, safe=""), "request_headers": headers}
 
 
@@ -104,11 +105,14 @@ def resolve_sites(
     upstreams: dict[str, dict[str, Any]] = {}
     sites = []
     for name, site in sorted(declared.items()):
+        for path, spec in site["paths"].items():
+            _protect(spec, f"{VARIABLE}.{name}.paths.{path}", settings.get("sso"))
+        if any("sso" in spec for spec in site["paths"].values()):
+            site["request_headers"] = {**_IDENTITY, **site.get("request_headers", {})}
         block, site_headers = _block(site, f"{VARIABLE}.{name}", inherited)
         paths = list[dict[str, Any]]()
         for path, spec in site["paths"].items():
             key, upstream = f"{VARIABLE}.{name}.paths.{path}", ""
-            _protect(spec, key, settings.get("sso"))
             if "service" in spec:
                 port, servers = behind.resolve_service(spec, key, context)
                 upstream = f"{spec['service']}-{port}"

@@ -29,7 +29,10 @@ def _client(name: str, callbacks: Sequence[str]) -> dict[str, Any]:
         **({"publicClient": True} if name == PUBLIC else {"secret": secret(name)}),
         "redirectUris": list(callbacks),
         "directAccessGrantsEnabled": False,
+        # Another scope of the realm could add a group or a role named admin to the claim.
         "fullScopeAllowed": False,
+        "defaultClientScopes": ["basic", "email", "profile"],
+        "optionalClientScopes": [],
         "attributes": {"pkce.code.challenge.method": "S256"},
         "roles": {VIEWER: {}, ADMIN: {"clientRoles": {name: [VIEWER]}}},
         "mappers": {

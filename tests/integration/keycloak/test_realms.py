@@ -186,6 +186,16 @@ def test_a_group_from_the_console_keeps_its_own_roles_and_loses_the_declared_one
 def test_single_sign_on_puts_roles_and_groups_into_one_claim(keycloak: Server) -> None:
     realm = sso.realm({"admins": ["/ops"]}, {"kubernetes": ["http://localhost:8000"], "vault": []})
     realm["groups"]["/ops/oncall"] = {}
+    # The realm gives every new client a scope that puts short group names into the same claim.
+    scope = {
+        "mappers": {
+            "short": {**GROUPS, "config": {"claim.name": "groups", "id.token.claim": True, "multivalued": True}}
+        }
+    }
+    keycloak.apply({"nine": {"clientScopes": {"short": scope}}})
+    short = next(one["id"] for one in keycloak.call("GET", "/nine/client-scopes") if one["name"] == "short")
+    keycloak.call("PUT", f"/nine/default-default-client-scopes/{short}")
+    realm["clientScopes"] = {"short": scope}
     keycloak.apply({"nine": realm})
     assert keycloak.apply({"nine": realm})["steps"] == []
     keycloak.call("POST", "/nine/users", {"username": "olga", "enabled": True, "groups": ["/ops/oncall"]})

@@ -9,7 +9,10 @@ nginx_sites:
   login: {paths: {/: {service: keycloak}}}
   prometheus: {paths: {/: {service: prometheus}}}
   alerts: {paths: {/: {service: alertmanager}}}
-  reports: {paths: {/: {files: /srv/reports, sso: /sales & marketing}}}
+  reports:                                                       # the tests start this backend
+    paths:
+      /: {to: ["http://127.0.0.1:8099"], sso: /sales & marketing}
+      /public/: {to: ["http://127.0.0.1:8099"]}
 
 postgresql_databases: {keycloak: {}}
 postgresql_roles:
