@@ -40,6 +40,8 @@ class ActionModule(SecretsAction):
         declared = declared_policies(self.variables["groups"], plain(arguments["extra"]))
         owners = sorted({*declared, site_ca.OWNER})
         self._check_for_lost_secrets(owners, arguments["confirm_data_loss"])
+        if not self._task.check_mode and (synchronize := getattr(self.store, "synchronize", None)):
+            synchronize()
         created: list[str] = []
         changed = False
         for owner in owners:

@@ -11,8 +11,10 @@ from typing import Any
 from ..plugin_utils._runs import controller
 from ..plugin_utils._secrets import moving
 from ..plugin_utils._secrets.action import SecretsAction
-from ..plugin_utils._secrets.store import BACKENDS, open_backend
+from ..plugin_utils._secrets.model import SecretsError
+from ..plugin_utils._secrets.store import open_backend
 
+BACKENDS = ("files", "kv")
 ARGUMENTS = {
     "to": {"type": "str", "choices": list(BACKENDS), "required": True},
     "replace": {"type": "bool", "default": False},
@@ -29,7 +31,9 @@ class ActionModule(SecretsAction):
 
     def perform(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Compare the backends, copy the secrets, and verify the result."""
-        to = arguments["to"]
+        to, used = arguments["to"], str(self.setting("secrets_backend") or "files")
+        if used == "site":
+            raise SecretsError("secrets_backend: site needs no move; deploy, and then set secrets_backend: files")
         (origin,) = (name for name in BACKENDS if name != to)
         source, target = (open_backend(name, self.variables, self._templar, self._loader) for name in (origin, to))
         source_secrets, target_secrets = moving.content(source), moving.content(target)
@@ -45,7 +49,6 @@ class ActionModule(SecretsAction):
             "kept": plan.kept,
             "removed": sorted(source_secrets) if arguments["remove"] else [],
         }
-        used = str(self.setting("secrets_backend") or "files")
         if used != to:
             result["msg"] = f"Set secrets_backend: {to}. Until then, runs still use '{used}', and the backends diverge"
         return result

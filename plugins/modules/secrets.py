@@ -47,6 +47,7 @@ options:
     default: []
 notes:
   - Secrets are stored in Ansible Vault files or, with V(secrets_backend=kv), on the server set in V(secrets_kv).
+    V(secrets_backend=site) uses both.
   - The variable V(secrets_dir) sets the directory (default C(secrets) in the inventory directory).
     The vault password is the run's own, or comes from the file or script in the variable
     V(secrets_vault_password_file).

@@ -15,6 +15,7 @@ import socket
 import ssl
 import threading
 from collections.abc import Mapping
+from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -28,6 +29,7 @@ class FakeKV:
     def __init__(self, directory: Path) -> None:
         self.ca_file, key = certificate(directory)
         self.entries: dict[str, list[Any]] = {}  # versions; None marks a deleted version
+        self.times: dict[tuple[str, int], str] = {}  # when each version was written
         self.tokens: dict[str, list[str]] = {"root": ["*"]}
         self.sealed = False
         self.lose = ""
@@ -144,6 +146,7 @@ class FakeKV:
             return 404, {"errors": []}
         deleted = "" if versions[-1] is not None else "2026-11-21T09:00:00Z"
         metadata = {"version": len(versions), "deletion_time": deleted, "destroyed": False}
+        metadata["created_time"] = self.times.get((name, len(versions)), "2026-11-21T09:00:00.123456789Z")
         return (404 if deleted else 200), {"data": {"data": versions[-1], "metadata": metadata}}
 
     def _write(self, name: str, content: Any) -> tuple[int, Any] | None:
@@ -156,4 +159,5 @@ class FakeKV:
         if content["options"].get("cas") != len(versions):
             return 400, {"errors": ["check-and-set parameter did not match the current version"]}
         versions.append(content["data"])
+        self.times[name, len(versions)] = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%f000Z")
         return None if lose else (200, {"data": {"version": len(versions)}})

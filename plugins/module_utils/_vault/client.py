@@ -73,10 +73,10 @@ class Server:
             raise Failed(f"{self.url}: the response to {method} {path} is not JSON") from error
         return dict(document.get("data") or document)
 
-    def read(self, path: str) -> dict[str, Any] | None:
-        """Return an object, or None if it does not exist."""
+    def read(self, path: str, query: object = None) -> dict[str, Any] | None:
+        """Return an object, or None if it does not exist. query: the body of a lookup."""
         try:
-            return self.call("GET", path)
+            return self.call("GET" if query is None else "POST", path, query)
         except Refused as error:
             if error.status == HTTPStatus.NOT_FOUND:
                 return None

@@ -9,13 +9,11 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
-from http import HTTPStatus
 from typing import Any
 
-from .._cluster.members import Refused
 from .._host.run import Failed
-from .._host.wait import until
 from .client import Server
+from .cluster import retry
 from .model import Key, Object
 
 #: Seconds for a write. Vault connects to a database or an identity provider before it accepts its settings.
@@ -50,24 +48,15 @@ def read_plain(admin: Server, keys: Iterable[Key], live: Mapping[Key, Any]) -> I
             yield key, {name: value for name, value in body.items() if name not in _VOLATILE}
 
 
-def _look_up(admin: Server, path: str, body: Mapping[str, str]) -> dict[str, Any]:
-    try:
-        return admin.call("POST", path, body)
-    except Refused as error:
-        if error.status == HTTPStatus.NOT_FOUND:
-            return {}
-        raise
-
-
 def read_secret_ids(admin: Server, role: str, declared: Sequence[Object]) -> Iterator[tuple[Key, dict[str, Any]]]:
     """Yield a role's declared secret IDs, and the others that Holdfast created, which have their accessor as name."""
     accessors = set(admin.names(f"{role}/secret-id"))
     for secret in declared:
-        if accessor := _look_up(admin, f"{role}/secret-id/lookup", secret.secrets).get("secret_id_accessor"):
+        if accessor := (admin.read(f"{role}/secret-id/lookup", secret.secrets) or {}).get("secret_id_accessor"):
             accessors.discard(accessor)
             yield secret.key, {}
     for accessor in sorted(accessors):
-        entry = _look_up(admin, f"{role}/secret-id-accessor/lookup", {"secret_id_accessor": accessor})
+        entry = admin.read(f"{role}/secret-id-accessor/lookup", {"secret_id_accessor": accessor}) or {}
         if entry.get("metadata") == _OWNER:
             yield ("secret ID", f"{role} {accessor}"), {}
 
@@ -148,16 +137,7 @@ class Writer:
 
     def _wait_for_kv(self, mount: str) -> None:
         """Wait until a new KV version 2 engine has upgraded its storage, during which it rejects requests."""
-
-        def poll() -> str:
-            try:
-                self._admin.read(f"{mount}/config")
-            except Refused as error:
-                return str(error)
-            return ""
-
-        if reason := until(poll, WRITE_TIMEOUT, 0.1):
-            raise Failed(reason)
+        retry(lambda: self._admin.read(f"{mount}/config"), WRITE_TIMEOUT)
 
     def delete(self, key: Key) -> None:
         """Delete an object. Raises Failed."""

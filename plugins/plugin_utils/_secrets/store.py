@@ -25,11 +25,11 @@ from .model import Policy, Secret, SecretsError, Store, check_name, placeholder,
 from .shared import SharedStore
 from .vault_files import Passwords, VaultFiles
 
-#: The backends, by the value of the variable `secrets_backend`.
 #: Returns the site's own declarations. Only a missing secret needs them, for its placeholder or its error.
 Declarations = Callable[[], Mapping[str, Mapping[str, Any]]]
 
-BACKENDS = ("files", "kv")
+#: The values of the variable `secrets_backend`. `site` combines the other two.
+BACKENDS = ("files", "kv", "site")
 
 
 def open_store(variables: Mapping[str, Any], templar: Any, loader: Any) -> Store:
@@ -73,12 +73,19 @@ def open_backend(backend: str, variables: Mapping[str, Any], templar: Any, loade
     """
     if backend not in BACKENDS:
         raise SecretsError(f"secrets_backend: is {backend!r}, but must be one of {', '.join(BACKENDS)}")
-    if backend == "kv":
-        # Imported lazily, because it takes 0.3 s to load.
-        from . import vault_kv  # noqa: PLC0415
+    if backend == "files":
+        return _open_files(variables, templar, loader)
+    # Imported lazily, because they take 0.3 s to load.
+    from . import site_vault, vault_kv  # noqa: PLC0415
 
-        site = str(templar.template(variables.get("site_name")) or "site")
-        return vault_kv.VaultKV(vault_kv.Settings.of(plain(templar.template(variables.get("secrets_kv"))), site))
+    site = str(templar.template(variables.get("site_name")) or "site")
+    settings = vault_kv.Settings.of(plain(templar.template(variables.get("secrets_kv"))), site)
+    if backend == "kv":
+        return vault_kv.VaultKV(settings)
+    return site_vault.SiteVault(settings, files=_open_files(variables, templar, loader))
+
+
+def _open_files(variables: Mapping[str, Any], templar: Any, loader: Any) -> VaultFiles:
     directory = templar.template(variables.get("secrets_dir"))
     if not directory:
         directory = beside_site(variables, "secrets")

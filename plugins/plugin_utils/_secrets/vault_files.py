@@ -129,7 +129,7 @@ class VaultFiles:
                 plain = yaml.safe_dump({name: stored[name].as_data() for name in sorted(stored)}, sort_keys=True)
                 # Encrypt with the password that decrypted the file. Rekeying is a separate operation.
                 try:
-                    _replace(path, self.passwords.library(path).encrypt(plain, secret, vault_id=vault_id))
+                    replace_file(path, self.passwords.library(path).encrypt(plain, secret, vault_id=vault_id))
                 except OSError as error:
                     raise SecretsError(
                         f"{path}: cannot be written, the previous contents are unchanged: {error.strerror}"
@@ -264,7 +264,7 @@ def _remove_leftovers(path: Path) -> None:
         leftover.unlink()
 
 
-def _replace(path: Path, data: bytes) -> None:
+def replace_file(path: Path, data: bytes) -> None:
     """Replace a file atomically, so that neither a reader nor a crash can observe a partial file."""
     descriptor, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.", suffix=".tmp")  # mode 0600
     try:

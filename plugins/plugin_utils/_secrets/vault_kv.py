@@ -16,7 +16,7 @@ import os
 from collections.abc import Callable, Iterator, Mapping, MutableMapping
 from dataclasses import astuple, dataclass, field, fields
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
 import yaml
@@ -95,6 +95,14 @@ class Settings:
         return settings
 
 
+class Entry(NamedTuple):
+    """An owner's secrets on the server. version: 0 if the entry does not exist. time: when it was written."""
+
+    secrets: dict[str, Secret]
+    version: int = 0
+    time: str = ""
+
+
 @dataclass
 class VaultKV:
     """A Store backed by a server. Requests are made only on demand."""
@@ -115,8 +123,11 @@ class VaultKV:
         """Return all of an owner's secrets by name, from this run's cache if possible."""
         cached = self._cached(owner)
         if cached is None:
-            cached = _cache[self.settings, owner] = self._fetch(owner)[0]
+            cached = _cache[self.settings, owner] = self._current(owner)
         return cached
+
+    def _current(self, owner: str) -> Mapping[str, Secret]:
+        return self._entry(owner).secrets
 
     @contextlib.contextmanager
     def transaction(self, owner: str) -> Iterator[MutableMapping[str, Secret]]:
@@ -124,7 +135,7 @@ class VaultKV:
 
         Raises ConflictError if the entry's version has changed in the meantime.
         """
-        before, version = self._fetch(owner)
+        before, version, _ = self._entry(owner)
         stored = dict(before)
         yield stored
         if stored != before:
@@ -156,8 +167,8 @@ class VaultKV:
         base = self.settings.path.strip("/")
         return base if owner is None else f"{base}/{check_name('an owner of secrets', owner)}"
 
-    def _fetch(self, owner: str) -> tuple[dict[str, Secret], int]:
-        """Fetch an owner's secrets and the entry's version, which is 0 if the entry does not exist."""
+    def _entry(self, owner: str) -> Entry:
+        """Fetch an owner's entry."""
         path, where = self._path(owner), self.describe(owner)
         try:
             body = self._request(
@@ -176,7 +187,7 @@ class VaultKV:
                     "`vault kv metadata delete`"
                 ) from None
             self._check_mount()
-            return {}, 0
+            return Entry({})
         try:
             content, version = dict(body["data"]["data"].items()), int(body["data"]["metadata"]["version"])
         except (AttributeError, KeyError, TypeError, ValueError):
@@ -184,7 +195,8 @@ class VaultKV:
         for name in content:
             if NAME.fullmatch(name) is None:
                 raise SecretsError(f"{where}: {name!r} is not a valid secret name; correct the entry")
-        return {name: Secret.of(entry, f"{where}: {name}") for name, entry in content.items()}, version
+        secrets = {name: Secret.of(entry, f"{where}: {name}") for name, entry in content.items()}
+        return Entry(secrets, version, body["data"]["metadata"].get("created_time", ""))
 
     def _write(self, owner: str, held: Mapping[str, Secret], version: int) -> None:
         path, where = self._path(owner), self.describe(owner)
@@ -211,7 +223,7 @@ class VaultKV:
     def _check_write_outcome(self, owner: str, held: Mapping[str, Secret], error: _UnavailableError) -> None:
         """Determine whether a write that got no response was applied."""
         try:
-            actual = self._fetch(owner)[0]
+            actual = self._entry(owner).secrets
         except SecretsError:
             raise SecretsError(
                 f"{error}. The server became unavailable during the write: the entry has either its old or its new "

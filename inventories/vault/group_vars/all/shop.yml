@@ -1,7 +1,8 @@
 ---
 # An example application that gets its secrets, certificates and database users from Vault.
 site_secrets:
-  vault: {shop: {rotation: dual}}
+  vault: {shop: {rotation: dual}, controller: {rotation: dual}}
+  shop: {session_key: {}}
 
 vault_mounts:
   secret: {type: kv, config: {max_versions: 5}}
@@ -18,9 +19,13 @@ vault_policies:
     transit/decrypt/orders: [update]
     pki/issue/shop: [update]
     database/creds/shop: [read]
+  controller:                             # for secrets_backend: site
+    secret/data/holdfast/*: [create, read, update]
+    secret/metadata/holdfast/*: [list]
 
 vault_approles:
   shop: {secret: vault/shop, policies: [shop], settings: {token_ttl: 1h}}
+  controller: {secret: vault/controller, policies: [controller]}
 
 vault_databases:
   shop: {role: shop}

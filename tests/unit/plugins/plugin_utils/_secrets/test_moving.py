@@ -117,13 +117,13 @@ from pathlib import Path
 from tests.unit.plugins.plugin_utils._secrets.test_moving import files, move
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import vault_files
 source, target, writes = files(Path(sys.argv[1])), files(Path(sys.argv[2])), int(sys.argv[3])
-real = vault_files._replace
+real = vault_files.replace_file
 def replace(path, data):
     global writes
     if not writes: os.kill(os.getpid(), signal.SIGKILL)
     writes -= 1
     real(path, data)
-vault_files._replace = replace
+vault_files.replace_file = replace
 move(source, target, remove=True)
 """
 
