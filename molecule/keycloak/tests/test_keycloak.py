@@ -52,6 +52,11 @@ def test_no_temporary_administrator_or_readable_secret_is_left(keycloak: Keycloa
         assert keycloak.lab.run(member, "stat -c %a /etc/keycloak/keycloak.conf").strip() == "640"
 
 
+def test_no_member_logs_a_certificate_error_for_postgresqls_replicas(keycloak: Keycloak) -> None:
+    for member in MEMBERS:
+        assert "PGjdbcHostnameVerifier]" not in keycloak.lab.run(member, "journalctl -u keycloak --no-pager")
+
+
 def test_drift_is_shown_and_reverted_without_a_restart(keycloak: Keycloak) -> None:
     processes = keycloak.processes()
     keycloak.admin("PUT", "/staff", {"registrationAllowed": True, "displayName": "Changed"})

@@ -117,7 +117,7 @@ class Tool:
         arguments = ("--optimized", "--no-prompt", f"--client-id={temporary_account(secret)}")
         self._run(
             home, "bootstrap-admin", "service", *arguments, "--client-secret:env=HOLDFAST_SECRET",
-            env={"HOLDFAST_SECRET": secret}, user="keycloak",
+            env={"HOLDFAST_SECRET": secret, "KC_SPI_CONNECTIONS_JPA__QUARKUS__MIGRATION_STRATEGY": "update"}, user="keycloak",
         )  # fmt: skip
 
 

@@ -58,6 +58,6 @@
     - name: Show the result of the upgrade
       ansible.builtin.debug:
         msg: >-
-          Keycloak {{ __keycloak_wanted }}: {{ recorded_metrics.members }} members {{ 'would change' if ansible_check_mode else 'changed' }}
+          Keycloak {{ __keycloak_wanted }}: {{ recorded_metrics.members }} members {{ 'would get' if ansible_check_mode else 'got' }} a new build
           {{- '' if ansible_check_mode or not recorded_metrics.members else ' (' ~ recorded_metrics.strategy ~ ')' }}
       run_once: true

@@ -23,12 +23,12 @@ __keycloak_deployed: "{{ __keycloak_hosts | map(attribute='deployed') | select |
 __keycloak_oldest: >-
   {{ ((__keycloak_deployed or [__keycloak_site_version]) | map('split', '.') | map('map', 'int') | map('list') | min) | join('.') }}
 
-# The driver tries the PostgreSQL members in turn, this zone's first, so that the loss of another zone leaves no connection hanging.
+# The driver would use only the first address of a name, so it gets all members. Each routes to the leader, whose certificate matches only its own
+# address. Connections therefore depend on no other host than the leader.
 __keycloak_postgresql: "{{ lookup('holdfast.platform.hosts', 'postgresql') }}"
 __keycloak_postgresql_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'leader') }}"
 __keycloak_database_addresses: >-
-  {{ (__keycloak_postgresql | selectattr('zone', 'equalto', __keycloak_self.zone) | list + __keycloak_postgresql) | unique
-  | holdfast.platform.endpoints(__keycloak_postgresql_port) | map('replace', 'https://', '') | join(',') }}
+  {{ __keycloak_postgresql | holdfast.platform.endpoints(__keycloak_postgresql_port) | map('replace', 'https://', '') | join(',') }}
 # Without prepareThreshold, PgBouncer would keep statements that a migration has made invalid.
 __keycloak_database_url: >-
   jdbc:postgresql://{{ __keycloak_database_addresses }}/keycloak?sslmode=verify-full&sslrootcert={{ __keycloak_pki
@@ -60,6 +60,7 @@ __keycloak_default_settings:
   proxy-headers: "{{ 'xforwarded' if keycloak_proxies | holdfast.platform.listed else '' }}"
   proxy-trusted-addresses: "{{ keycloak_proxies | holdfast.platform.listed }}"
   truststore-paths: "{{ __keycloak_pki }}/ca.crt"
+  log-level-org.postgresql.ssl.PGjdbcHostnameVerifier: "off"      # it logs every member that is not the leader
   shutdown-delay: 3s                # proxies close their connections during this time
 __keycloak_reserved_settings:
   hostname: "{{ keycloak_url }}"

@@ -15,6 +15,10 @@
       delegate_to: "{{ __keycloak_database_leader }}"
       register: __keycloak_archived
 
+    - name: Record the time for the audit log, also in case the upgrade fails
+      ansible.builtin.set_fact:
+        recorded_metrics: {restore_time: "{{ __keycloak_archived.time | default('') }}"} # noqa: var-naming[no-role-prefix]
+
     - name: Show how to roll back
       ansible.builtin.debug:
         msg: "To roll back, set keycloak_version: {{ __keycloak_oldest }} and run `holdfast restore keycloak --to {{ __keycloak_archived.time }}`"
