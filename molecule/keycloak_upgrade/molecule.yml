@@ -1,5 +1,5 @@
 ---
-# Keycloak 26.5 to 26.7 with a migration, a rolling patch upgrade under load, and the way back. The site is inventories/keycloak.
+# Keycloak 26.5 to 26.7 with a migration, a rolling patch upgrade under load, and a rollback. The site is inventories/keycloak.
 scenario:
   name: keycloak_upgrade
   test_sequence: [create, prepare, converge, side_effect, destroy]

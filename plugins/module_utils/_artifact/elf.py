@@ -41,6 +41,6 @@ def architecture(path: Path) -> str:
         return parse_header(file.read(HEADER))
 
 
-def programs(names: Iterable[str]) -> list[str]:
+def binaries(names: Iterable[str]) -> list[str]:
     """Return the files of an artifact that are binaries. The others are archives for all architectures."""
     return [name for name in names if not name.endswith(".tar.gz")]

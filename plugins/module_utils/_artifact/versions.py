@@ -260,7 +260,7 @@ class Host:
             raise Failed(
                 f"{title}: {location} contains {', '.join(sorted(binaries))}, expected {', '.join(wanted.binaries)}"
             )
-        for name in elf.programs(wanted.binaries):
+        for name in elf.binaries(wanted.binaries):
             actual = elf.architecture(staging / name)
             if actual != self.architecture:
                 raise Failed(f"{title}: {name} in {location} is built for {actual}, expected {self.architecture}")

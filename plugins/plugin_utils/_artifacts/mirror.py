@@ -215,7 +215,7 @@ class Mirror:
         binaries = {
             file.name: archives.sha256(file) for file in sorted(staging.iterdir()) if file.name not in PROVENANCE
         }
-        for name in elf.programs(binaries):
+        for name in elf.binaries(binaries):
             actual = elf.architecture(staging / name)
             if actual != self.architecture:
                 raise Failed(f"{artifact.name}: {staging / name} is built for {actual}, expected {self.architecture}")

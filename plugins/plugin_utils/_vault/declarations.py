@@ -44,7 +44,7 @@ def find_problems(declared: Mapping[str, Any], *, members: Sequence[Mapping[str,
         *_references(values),
     ]
     if _is_member(backend, members):
-        fix = "use secrets_backend: site, which keeps a copy in files"
+        fix = "use secrets_backend: site, which also keeps the secrets in files"
         problems.append(Problem(FILE, "secrets_kv.url", backend, "could not be unsealed with keys inside itself", fix))
     return "\n".join(abridged([str(problem) for problem in problems]))
 
