@@ -97,7 +97,7 @@ __keycloak_files:
   /etc/systemd/system/keycloak.service: {effect: none}
 
 # The site's declarations.
-__keycloak_realms: "{{ lookup('holdfast.platform.sso', 'keycloak') | combine(keycloak_realms, recursive=true, list_merge='append_rp') }}"
+__keycloak_realms: "{{ keycloak_realms | combine(lookup('holdfast.platform.sso', 'keycloak'), recursive=true, list_merge='append_rp') }}"
 __keycloak_declared:
   keycloak_url: "{{ keycloak_url }}"
   keycloak_settings: "{{ keycloak_settings }}"
