@@ -12,7 +12,7 @@ scenarios:
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
   keycloak: {command: mvn}
-  keycloak_upgrade: {command: mvn}
+  keycloak_upgrade: {minutes: 17, command: mvn}
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}

@@ -17,11 +17,12 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import SecretsError
-from tests.kv import store
+from tests.kv import PATH, store
 from tests.kv.contract import *  # noqa: F403 - its tests run here against the real server
 from tests.kv.contract import ONE, ROTATING, put, refused
 from tests.kv.vault import Vault
 from tests.lab import vault
+from tests.unit.plugins.plugin_utils._secrets.test_site_vault import Controller
 
 pytestmark = pytest.mark.full
 
@@ -86,3 +87,18 @@ def test_full_server_disk_keeps_the_last_successful_write(tmp_path: Path, small_
         assert store(server).read("etcd") == expected
     finally:
         server.stop()
+
+
+def test_the_site_backend_outlasts_a_seal_and_a_restore(server: Vault, tmp_path: Path) -> None:
+    controller = Controller(server, tmp_path / "secrets")
+    controller.put("first")
+    snapshot = server.admin.sys.take_raft_snapshot().content
+    controller.put("second")
+    server.admin.sys.restore_raft_snapshot(snapshot)
+    server._until(lambda: server.admin.read(f"secret/data/{PATH}/etcd")["data"]["metadata"]["version"] == 1 or 1 / 0)
+    assert controller.values() == ("second", "second", "first")
+    controller.open().synchronize()
+    assert controller.values() == ("second",) * 3
+    sealed = controller.open()
+    server.seal()
+    assert sealed.read("etcd")["root"].current == "second"
