@@ -114,11 +114,11 @@ class Tool:
     def create_temporary_administrator(self, home: Path, secret: str) -> None:
         """Create or migrate the schema, and add a service account. All members must be stopped. Raises Failed."""
         os.chdir("/")
-        arguments = ("--optimized", "--no-prompt", f"--client-id={temporary_account(secret)}")
-        self._run(
-            home, "bootstrap-admin", "service", *arguments, "--client-secret:env=HOLDFAST_SECRET",
-            env={"HOLDFAST_SECRET": secret, "KC_SPI_CONNECTIONS_JPA__QUARKUS__MIGRATION_STRATEGY": "update"}, user="keycloak",
-        )  # fmt: skip
+        account = (f"--client-id={temporary_account(secret)}", "--client-secret:env=HOLDFAST_SECRET")
+        arguments = ("--optimized", "--no-prompt", *account)
+        # By default, this command refuses an older schema.
+        environment = {"HOLDFAST_SECRET": secret, "KC_SPI_CONNECTIONS_JPA__QUARKUS__MIGRATION_STRATEGY": "update"}
+        self._run(home, "bootstrap-admin", "service", *arguments, env=environment, user="keycloak")
 
 
 def _is_running(home: Path) -> bool:
