@@ -95,7 +95,8 @@ class Tool:
             shutil.copyfile(provider, home / "providers" / Path(provider).name)
         with _temporary_file(configuration) as file:
             self._run(home, "build", env={"KC_CONFIG_FILE": file})
-        shutil.rmtree(home / "data", ignore_errors=True)
+        if (home / "data").exists():
+            shutil.rmtree(home / "data")
         (home / "data").symlink_to(DATA)
         run(["sync", "--file-system", str(home)])
         (home / _COMPLETE).touch()

@@ -23,6 +23,7 @@ from .._host.run import Failed, run
 from . import driver, recovery
 from . import pgbackrest_choice as choice
 from .installation import HOME, SOCKETS
+from .sql import ident
 
 UNIT = "holdfast-postgresql-database"
 WORK = HOME / "database-restore"
@@ -49,10 +50,6 @@ class Sparse(recovery.Instance):
         )
         selected = [f"--db-include={self.only}"] if command == "restore" and self.only else []
         return super().pgbackrest(*own, *selected, *arguments)
-
-
-def _quoted(name: str) -> str:
-    return '"' + name.replace('"', '""') + '"'
 
 
 class Database:
@@ -138,13 +135,13 @@ class Database:
     def stage(self, instance: Sparse, timeout: float) -> None:
         """Load the recovered database into the live cluster, under the staging name and with its owner and grants."""
         with closing(instance.connect()) as session:
-            driver.query(session, f"DROP DATABASE IF EXISTS {_quoted(self.staged)}")
-            driver.query(session, f"ALTER DATABASE {_quoted(self.name)} RENAME TO {_quoted(self.staged)}")
+            driver.query(session, f"DROP DATABASE IF EXISTS {ident(self.staged)}")
+            driver.query(session, f"ALTER DATABASE {ident(self.name)} RENAME TO {ident(self.staged)}")
         dump = str(WORK / "dump")
         source = ["-h", instance.sockets, "-p", str(instance.port), "--exclude-extension=amcheck"]
         self._tool("pg_dump", [*source, "--format=custom", f"--file={dump}", self.staged], timeout)
         with closing(self._connect()) as session:
-            driver.query(session, f"DROP DATABASE IF EXISTS {_quoted(self.staged)} WITH (FORCE)")
+            driver.query(session, f"DROP DATABASE IF EXISTS {ident(self.staged)} WITH (FORCE)")
         live = ["-h", SOCKETS, "-p", str(self._port)]
         self._tool("pg_restore", [*live, "--create", "--exit-on-error", "--dbname=postgres", dump], timeout)
         self._tool("vacuumdb", [*live, "--analyze-only", self.staged], timeout)
@@ -155,15 +152,15 @@ class Database:
     def swap(self) -> str:
         """Put the staged database in place. Return the new name of the previous one, or "" if there was none."""
         kept = f"{self.name}_before_{datetime.now(timezone.utc):%Y%m%d_%H%M%S}"
-        own, exists = _quoted(self.name), "SELECT 1 FROM pg_database WHERE datname = %s"
+        own, exists = ident(self.name), "SELECT 1 FROM pg_database WHERE datname = %s"
         with closing(self._connect()) as session:
             if not driver.query(session, exists, [self.staged]):
                 raise Failed(f"the database {self.staged} does not exist; rerun the restore")
-            statements = [f"ALTER DATABASE {_quoted(self.staged)} RENAME TO {own}"]
+            statements = [f"ALTER DATABASE {ident(self.staged)} RENAME TO {own}"]
             if previous := driver.query(session, exists, [self.name]):
                 statements[:0] = [
-                    f"ALTER DATABASE {own} RENAME TO {_quoted(kept)}",
-                    f"ALTER DATABASE {_quoted(kept)} ALLOW_CONNECTIONS false",
+                    f"ALTER DATABASE {own} RENAME TO {ident(kept)}",
+                    f"ALTER DATABASE {ident(kept)} ALLOW_CONNECTIONS false",
                 ]
             sessions = "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname IN (%s, %s)"
             driver.rows(session, sessions, [self.name, self.staged])
