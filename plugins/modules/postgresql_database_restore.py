@@ -30,7 +30,7 @@ options:
       - V(inspected) only returns RV(leader).
       - V(archived) waits until the backups can recover the present.
       - V(verified) recovers the database, checks it, and discards it.
-      - V(staged) does the same, but loads it into the live cluster as C(<database>_restored).
+      - V(staged) does the same, but loads it into the live cluster as C(holdfast_staged_<database>).
       - V(swapped) disconnects the database's clients, and puts the staged database in its place. The previous one
         is kept under another name.
       - All but V(inspected) and V(verified) need the leader.

@@ -10,7 +10,6 @@ another name, and one transaction then swaps the names.
 from __future__ import annotations
 
 import shutil
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
@@ -18,7 +17,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
-from .._host import as_owner
+from .._host import as_owner, wait
 from .._host.run import Failed, run
 from . import driver, recovery
 from . import pgbackrest_choice as choice
@@ -27,6 +26,8 @@ from .sql import ident
 
 UNIT = "holdfast-postgresql-database"
 WORK = HOME / "database-restore"
+#: The prefix of a database that is not yet in place. A restore drops such a database, so nobody else may use it.
+STAGED = "holdfast_staged_"
 _SETTINGS = """
 SELECT pg_is_in_recovery(), current_setting('cluster_name'), current_setting('server_version_num')::int / 10000,
        (SELECT count(*) FROM pg_tablespace WHERE spcname NOT LIKE 'pg\\_%%'),
@@ -57,7 +58,7 @@ class Database:
 
     def __init__(self, name: str, port: int) -> None:
         """Query the live server. Raises driver.Error."""
-        self.name, self.staged, self._port = name, f"{name}_restored", port
+        self.name, self.staged, self._port = name, f"{STAGED}{name}", port
         with closing(self._connect()) as session:
             standby, self._stanza, version, self._tablespaces, self._size = driver.query(session, _SETTINGS, [name])
         self.leader, self._bin = not standby, f"/usr/lib/postgresql/{version}/bin"
@@ -78,11 +79,14 @@ class Database:
             # Recovery reaches a time only when it finds a later commit.
             driver.query(session, "SELECT pg_logical_emit_message(true, 'holdfast', '')")
             (segment,) = driver.query(session, "SELECT pg_walfile_name(pg_switch_wal() - 1)")
-            for _ in range(240):
-                if (driver.query(session, "SELECT last_archived_wal FROM pg_stat_archiver")[0] or "") >= segment:
-                    return str(now.astimezone(timezone.utc).isoformat())
-                time.sleep(0.5)
-        raise Failed(f"the WAL segment {segment} was not archived within 2 minutes; check the backup stores")
+
+            def unarchived() -> str:
+                (last,) = driver.query(session, "SELECT last_archived_wal FROM pg_stat_archiver")
+                return "" if (last or "") >= segment else str(segment)
+
+            if wait.until(unarchived, 120):
+                raise Failed(f"the WAL segment {segment} was not archived within 2 minutes; check the backup stores")
+        return str(now.astimezone(timezone.utc).isoformat())
 
     @contextmanager
     def recovered(self, target: choice.Target, timeout: float) -> Iterator[tuple[Sparse, dict[str, Any]]]:
@@ -134,11 +138,13 @@ class Database:
 
     def stage(self, instance: Sparse, timeout: float) -> None:
         """Load the recovered database into the live cluster, under the staging name and with its owner and grants."""
+        with closing(instance.connect(self.name)) as session:
+            driver.query(session, "DROP EXTENSION IF EXISTS amcheck")  # from `inspect`
         with closing(instance.connect()) as session:
             driver.query(session, f"DROP DATABASE IF EXISTS {ident(self.staged)}")
             driver.query(session, f"ALTER DATABASE {ident(self.name)} RENAME TO {ident(self.staged)}")
         dump = str(WORK / "dump")
-        source = ["-h", instance.sockets, "-p", str(instance.port), "--exclude-extension=amcheck"]
+        source = ["-h", instance.sockets, "-p", str(instance.port)]
         self._tool("pg_dump", [*source, "--format=custom", f"--file={dump}", self.staged], timeout)
         with closing(self._connect()) as session:
             driver.query(session, f"DROP DATABASE IF EXISTS {ident(self.staged)} WITH (FORCE)")
