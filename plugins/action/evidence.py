@@ -21,7 +21,7 @@ from ansible.utils.display import Display
 from ..modules.evidence import ARGUMENTS
 from ..plugin_utils._runs import evidence, evidence_file
 from ..plugin_utils._secrets.action import SecretsAction
-from ..plugin_utils._secrets.store import plain
+from ..plugin_utils._site.problems import plain
 
 COLLECTION = Path(__file__).resolve().parents[2]
 

@@ -22,9 +22,9 @@ from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.affected import affected_services, excluded_clusters
 from ..plugin_utils._secrets.exposed_secrets import exposed_paths
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, generate, split_path, stamp, update
-from ..plugin_utils._secrets.store import plain
 from ..plugin_utils._services import catalogue
 from ..plugin_utils._site.inventory import Inventory
+from ..plugin_utils._site.problems import plain
 
 Change = Callable[[str, Secret], Secret]
 

@@ -15,10 +15,11 @@ from ..plugin_utils._pki import site_ca
 from ..plugin_utils._secrets import lost_secrets
 from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, fill, update
-from ..plugin_utils._secrets.store import declared_policies, plain
+from ..plugin_utils._secrets.store import declared_policies
 from ..plugin_utils._services.catalogue import load
 from ..plugin_utils._site import inputs
 from ..plugin_utils._site.inventory import Inventory
+from ..plugin_utils._site.problems import plain
 
 ARGUMENTS = {
     "extra": {"type": "dict", "default": {}},
@@ -40,8 +41,8 @@ class ActionModule(SecretsAction):
         declared = declared_policies(self.variables["groups"], plain(arguments["extra"]))
         owners = sorted({*declared, site_ca.OWNER})
         self._check_for_lost_secrets(owners, arguments["confirm_data_loss"])
-        if not self._task.check_mode and (synchronize := getattr(self.store, "synchronize", None)):
-            synchronize()
+        if not self._task.check_mode:
+            self.store.synchronize()
         created: list[str] = []
         changed = False
         for owner in owners:

@@ -18,8 +18,9 @@ from ..plugin_utils._pki import site_ca
 from ..plugin_utils._secrets import importing
 from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, split_path, update
-from ..plugin_utils._secrets.store import declared_policies, passwords, plain
+from ..plugin_utils._secrets.store import declared_policies, passwords
 from ..plugin_utils._site import limits, problems
+from ..plugin_utils._site.problems import plain
 
 ARGUMENTS = {
     "file": {"type": "path", "required": True},

@@ -13,7 +13,7 @@ from ..plugin_utils._pki import authority as pki
 from ..plugin_utils._pki import site_ca
 from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.model import SecretsError
-from ..plugin_utils._secrets.store import plain
+from ..plugin_utils._site.problems import plain
 
 
 class ActionModule(SecretsAction):

@@ -16,7 +16,7 @@ from ..module_utils._vault.keys import mask
 from ..modules.vault_keys import ARGUMENTS
 from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.model import Secret, stamp, update
-from ..plugin_utils._secrets.store import plain
+from ..plugin_utils._site.problems import plain
 
 OWNER, NAME = "vault", "key_shares"
 

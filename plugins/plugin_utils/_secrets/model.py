@@ -237,6 +237,9 @@ class Store(Protocol):
     def describe(self, owner: str) -> str:
         """Return the location of an owner's secrets, for messages."""
 
+    def synchronize(self) -> None:
+        """Bring the backend's replicas up to date with each other, if it has several."""
+
 
 def update(store: Store, owner: str, change: Callable[[MutableMapping[str, Secret]], Result]) -> Result:
     """Change an owner's secrets in one transaction, and return what `change` returned.

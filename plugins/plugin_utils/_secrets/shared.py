@@ -80,3 +80,7 @@ class SharedStore:
         """Return the locations of an owner's secrets, for messages."""
         own = self.own.describe(owner)
         return f"{own} or {self.primary.describe(owner)}" if self._has_shared(owner) else own
+
+    def synchronize(self) -> None:
+        """Synchronize this site's own backend. The primary's is up to that site's deployments."""
+        self.own.synchronize()

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import contextlib
-import json
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -21,6 +20,7 @@ from .._runs import ansible_internals
 from .._services.catalogue import SecretPolicy, load
 from .._site.duration import format_duration
 from .._site.facts import reject_overriding_facts
+from .._site.problems import plain
 from .model import Policy, Secret, SecretsError, Store, check_name, placeholder, split_path
 from .shared import SharedStore
 from .vault_files import Passwords, VaultFiles
@@ -190,11 +190,6 @@ def site_secrets(variables: Mapping[str, Any], templar: Any) -> dict[str, dict[s
     """Return the site's own secret declarations (`site_secrets`), as plain strings and numbers."""
     configured: dict[str, dict[str, Any]] = plain(templar.template(variables.get("site_secrets")) or {})
     return configured
-
-
-def plain(value: Any) -> Any:
-    """Return a value as plain strings and numbers, without Ansible's tags, which a backend cannot serialize."""
-    return json.loads(json.dumps(value))
 
 
 def declared_policies(

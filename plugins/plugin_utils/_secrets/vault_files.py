@@ -88,6 +88,9 @@ class VaultFiles:
         """Return the location of an owner's secrets, for messages."""
         return str(self.path(owner))
 
+    def synchronize(self) -> None:
+        """Do nothing: there is one set of files."""
+
     def read(self, owner: str) -> Mapping[str, Secret]:
         """Return all of an owner's secrets by name, from the cache if the file has not changed."""
         path = self.path(owner)

@@ -119,6 +119,9 @@ class VaultKV:
         """Return the location of an owner's secrets, for messages."""
         return f"{self._mount}/{self._path(owner)} at {self.settings.url}"
 
+    def synchronize(self) -> None:
+        """Do nothing: the server replicates its own data."""
+
     def read(self, owner: str) -> Mapping[str, Secret]:
         """Return all of an owner's secrets by name, from this run's cache if possible."""
         cached = self._cached(owner)

@@ -12,6 +12,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets import site_vault
+from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.shared import SharedStore
+from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import load
 from tests.kv import PATH, store
 from tests.kv.contract import ONE, refused
 from tests.kv.fake import FakeKV
@@ -53,6 +55,14 @@ def test_a_new_site_starts_in_files_and_the_key_shares_stay_there(one: Controlle
     one.server.sealed = False
     one.open().synchronize()
     assert (store(one.server).owners(), one.open().owners()) == (["etcd"], ["etcd", "vault"])
+    assert one.values() == ("first",) * 3
+
+
+def test_a_standby_synchronizes_its_own_server(one: Controller, tmp_path: Path) -> None:
+    one.server.sealed = True
+    one.put("first")
+    one.server.sealed = False
+    SharedStore(one.open(), files(tmp_path / "primary"), load(check=False)).synchronize()
     assert one.values() == ("first",) * 3
 
 
