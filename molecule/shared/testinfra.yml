@@ -21,7 +21,7 @@
     - name: Run the tests
       ansible.builtin.command:
         argv: >-
-          {{ [ansible_playbook_python, '-m', 'pytest', '-q', '-p', 'no:cacheprovider', '--durations=15',
+          {{ [ansible_playbook_python, '-m', 'pytest', '-q', '-p', 'no:cacheprovider', '--durations=15', '-o', 'junit_logging=system-out',
               '-m', testinfra_marks | default('full or not full' if lookup('env', 'HOLDFAST_TEST_FULL') else 'not full'), '--hosts=ansible://all',
               '--ansible-inventory=' ~ testinfra_root ~ '/inventories/' ~ (lookup('env', 'HOLDFAST_SITE') or 'lab')]
               + (['--junitxml=' ~ testinfra_reports ~ '/' ~ now().strftime('%H%M%S%f') ~ '.xml'] if testinfra_reports else [])
