@@ -16,11 +16,12 @@ description:
     addresses from the file that the role installs.
   - V(bootstrap) makes empty members clone the other site if that is active. V(reconcile) updates the connection, and
     rejoins a former primary. V(verify) checks that the standby follows and can take over. V(inspect) reports the role.
+  - V(await_fencing) waits until the member has dropped a lease that was turned off.
   - V(plan), V(promote) and V(finish) are the steps of a failover to this site.
 attributes:
   check_mode:
     support: full
-    description: V(bootstrap), V(promote) and V(finish) are skipped.
+    description: V(bootstrap), V(await_fencing), V(promote) and V(finish) are skipped.
   diff_mode:
     support: none
     description: The module returns no diff.
@@ -28,7 +29,7 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [bootstrap, reconcile, verify, inspect, plan, promote, finish]
+    choices: [bootstrap, reconcile, await_fencing, verify, inspect, plan, promote, finish]
     required: true
   peer_password:
     description: The password of the other site's Patroni REST API.
@@ -104,6 +105,7 @@ from ..module_utils._postgresql.site_pair import Pair
 STEPS = {
     "bootstrap": standby.bootstrap,
     "reconcile": standby.reconcile,
+    "await_fencing": standby.await_fencing,
     "verify": standby.verify,
     "inspect": standby.inspect,
     "plan": failover.plan,
@@ -129,7 +131,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     params, installed = module.params, sites.SETTINGS.exists()
-    skipped = ("bootstrap", "promote", "finish", *(() if installed else ("reconcile",)))
+    skipped = ("bootstrap", "await_fencing", "promote", "finish", *(() if installed else ("reconcile",)))
     if module.check_mode and params["step"] in skipped:
         module.exit_json(changed=False, standby=False)
     if not installed:

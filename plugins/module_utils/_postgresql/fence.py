@@ -176,8 +176,8 @@ def watch(settings: Settings) -> None:
 
     def keep_polling() -> None:
         while True:
+            poll(settings, lag)  # first, because a reload interrupts the previous process's poll
             time.sleep(POLL_INTERVAL)
-            poll(settings, lag)
 
     try:
         if read_expiry() <= uptime():

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import math
 import time
 from collections.abc import Mapping
 from pathlib import Path
@@ -23,6 +24,8 @@ from .sites import Claim, Cluster
 MAX_LAG = 300
 #: Seconds for a former primary to rewind and stream, and for `verify` to allow a reconnect.
 REJOIN_TIMEOUT, RECONNECT_TIMEOUT = 600, 30
+#: Seconds for the fencing service to see a new claim: several polls in which every request times out.
+FENCE_TIMEOUT = 60
 REINITIALIZE = "reinitialize the standby, as docs/operations/standby.md describes"
 
 Result = dict[str, Any]
@@ -98,6 +101,15 @@ def _end_lease(pair: Pair, own: Cluster, known: Claim) -> bool:
     if not pair.own.check and not sites.write_witness(pair.settings, claim):
         raise Failed(f"the lease cannot be turned off while neither {pair.peer.name} nor the witness is reachable")
     return pair.own.configure(claim.config(), own)
+
+
+def await_fencing(pair: Pair, _params: Mapping[str, Any]) -> Result:
+    """If this site is active without a lease, wait until this member no longer has one that expires. Raises Failed."""
+    own = pair.own.observe()
+    unlimited = own.primary and own.claim.active == pair.own.name and not own.claim.lease
+    if unlimited and until(lambda: "" if fence.read_expiry() == math.inf else "expires", FENCE_TIMEOUT):
+        raise Failed("this member still depends on a lease: see journalctl -u holdfast-postgresql-fence")
+    return {"changed": False, "standby": own.standby}
 
 
 def await_streaming(site: Site, seconds: float) -> str:

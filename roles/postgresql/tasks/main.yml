@@ -79,6 +79,12 @@
   run_once: true
   register: __postgresql_pair
 
+- name: Wait until every member has dropped a lease that was turned off
+  holdfast.platform.postgresql_standby:
+    step: await_fencing
+  module_defaults: *pair
+  when: __postgresql_pair is changed
+
 - name: Reconcile the application databases and roles
   ansible.builtin.import_tasks: main/state.yml
   when: not __postgresql_is_standby
