@@ -44,10 +44,10 @@ scenarios:
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 12}
   sso: {minutes: 10, mirror: [oauth2-proxy], command: mvn}
-  standby: {minutes: 70, mirror: [consul], command: micromamba}
+  standby: {minutes: 44, mirror: [consul], command: micromamba}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
-  total_loss: {minutes: 44, command: micromamba}
+  total_loss: {minutes: 30, command: micromamba}
   total_loss_full: {minutes: 31, mirror: *full, command: micromamba}
   vault: {minutes: 21, command: go}
 
