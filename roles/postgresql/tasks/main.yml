@@ -79,7 +79,7 @@
   run_once: true
   register: __postgresql_pair
 
-- name: Wait until every member has dropped a lease that was turned off
+- name: Wait until every member has dropped a lease that was turned off # noqa: no-handler
   holdfast.platform.postgresql_standby:
     step: await_fencing
   module_defaults: *pair
