@@ -138,13 +138,11 @@ class Database:
 
     def stage(self, instance: Sparse, timeout: float) -> None:
         """Load the recovered database into the live cluster, under the staging name and with its owner and grants."""
-        with closing(instance.connect(self.name)) as session:
-            driver.query(session, "DROP EXTENSION IF EXISTS amcheck")  # from `inspect`
         with closing(instance.connect()) as session:
             driver.query(session, f"DROP DATABASE IF EXISTS {ident(self.staged)}")
             driver.query(session, f"ALTER DATABASE {ident(self.name)} RENAME TO {ident(self.staged)}")
         dump = str(WORK / "dump")
-        source = ["-h", instance.sockets, "-p", str(instance.port)]
+        source = ["-h", instance.sockets, "-p", str(instance.port), "--exclude-extension=amcheck"]
         self._tool("pg_dump", [*source, "--format=custom", f"--file={dump}", self.staged], timeout)
         with closing(self._connect()) as session:
             driver.query(session, f"DROP DATABASE IF EXISTS {ident(self.staged)} WITH (FORCE)")
