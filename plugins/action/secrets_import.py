@@ -20,7 +20,6 @@ from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, split_path, update
 from ..plugin_utils._secrets.store import declared_policies, passwords
 from ..plugin_utils._site import limits, problems
-from ..plugin_utils._site.problems import plain
 
 ARGUMENTS = {
     "file": {"type": "path", "required": True},
@@ -41,7 +40,9 @@ class ActionModule(SecretsAction):
         file = Path(arguments["file"])
         policies: dict[str, Policy | None] = {
             f"{owner}/{name}": policy
-            for owner, declared in declared_policies(self.variables["groups"], plain(arguments["extra"])).items()
+            for owner, declared in declared_policies(
+                self.variables["groups"], problems.plain(arguments["extra"])
+            ).items()
             for name, policy in declared.items()
         }
         policies |= {f"{site_ca.OWNER}/{name}": None for name in (*site_ca.ROOT, *site_ca.INTERMEDIATE)}
