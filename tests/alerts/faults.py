@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A fault for each critical alert that a lab can trigger.
 
-SITE=monitoring covers most of them. SITE=full and SITE=kubernetes cover the rest.
+SITE=monitoring covers most of them. SITE=full, SITE=kubernetes and SITE=sso cover the rest.
 """
 
 from __future__ import annotations
@@ -111,6 +111,14 @@ OUTAGES = (
         on("data-a1", f"umount {DATA}; rm -r {DATA} {DATA}.image"),
         {"host": "data-a1", "mountpoint": DATA},
     ),
+)
+
+#: The members hang, so they are not sealed afterwards.
+VAULT_OUTAGE = Fault(
+    "VaultLeaderless",
+    "all members hang",
+    lambda lab, _: [lab.run(host, "systemctl kill --signal=STOP vault") for host in lab.group("vault")],
+    lambda lab, _: [lab.run(host, "systemctl kill --signal=CONT vault") for host in lab.group("vault")],
 )
 
 #: The faults of a round are independent and injected in parallel. No receiver was listening before the first round,
@@ -236,7 +244,7 @@ ROUNDS = (
             on(ALL, "systemctl start patroni"),
         ),
     ),
-    OUTAGES,
+    (*OUTAGES, VAULT_OUTAGE),
     (
         Fault(
             "EtcdLeaderless",
