@@ -16,6 +16,7 @@ scenarios:
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
+  kong_sso: {mirror: [oauth2-proxy], vendor: kong, command: mvn}
   kubernetes:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]

@@ -28,10 +28,10 @@ runbook = partial(manual_commands, ROOT / "docs/services/keycloak.md")
 
 
 class _ByName(HTTPAdapter):
-    """Verifies nginx's certificate for a name that the lab machine cannot resolve."""
+    """Verifies the proxy's certificate for a name that the lab machine cannot resolve."""
 
     def __init__(self, name: str) -> None:
-        self.name = name
+        self.name = name.partition(":")[0]
         super().__init__()
 
     def init_poolmanager(self, *arguments: Any, **options: Any) -> None:
@@ -50,14 +50,16 @@ class Ledger:
 
 
 class Keycloak:
-    """The Keycloak of a running lab. Requests go through nginx, unless they name a member."""
+    """The Keycloak of a running lab. Requests go through its proxy, unless they name a member. name: host[:port]."""
 
     def __init__(self, lab: RunningLab, ca: Path, name: str = NAME, edge: str = "edge-c1") -> None:
         self.lab, self.ca, self.holdfast, self.name, self.edge = lab, ca, Holdfast(lab), name, edge
 
     def request(self, method: str, path: str, member: str = "", token: str = "", **options: Any) -> requests.Response:
-        headers = {"Authorization": f"Bearer {token}"} if token else {}
-        url = f"https://{self.lab.address(member)}:8443" if member else f"https://{self.lab.address(self.edge)}"
+        headers = options.pop("headers", {}) | ({"Authorization": f"Bearer {token}"} if token else {})
+        url = (
+            f"https://{self.lab.address(member or self.edge)}:{8443 if member else self.name.partition(':')[2] or 443}"
+        )
         with requests.Session() as session:
             session.trust_env = False
             if not member:

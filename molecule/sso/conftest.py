@@ -19,6 +19,14 @@ from tests.lab.running import RunningLab
 from tests.logins import interactive, redirect_after_sign_in, sign_in
 
 PEOPLE = {"olga": "/ops/oncall", "dev": "/developers", "sam": "/sales & marketing"}
+#: A backend that returns the request's headers.
+ECHO = """import http.server as http, json
+class Echo(http.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps({name.title(): value for name, value in self.headers.items()}).encode())
+http.HTTPServer(("127.0.0.1", 8099), Echo).serve_forever()"""
 
 
 @dataclass
@@ -47,6 +55,12 @@ class Site:
 def status(page: Page, path: str) -> int:
     """Return the status of a request by the page's script."""
     return page.evaluate("path => fetch(path, {redirect: 'manual'}).then(response => response.status)", path)
+
+
+def start_echo(lab: RunningLab) -> None:
+    """Start the backend on the edge host, unless it is running."""
+    command = "cat > /run/echo.py; systemctl is-active -q echo || systemd-run -u echo python3 /run/echo.py"
+    lab.run("edge-a1", f"{command}; curl -s --retry 9 --retry-connrefused http://127.0.0.1:8099", ECHO)
 
 
 @pytest.fixture(scope="session")

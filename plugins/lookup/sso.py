@@ -32,15 +32,17 @@ RETURN = r"""
 _raw:
   description:
     - A single item, which is empty if the site has no C(site_sso).
-    - For a client, it has the C(issuer), its C(ca) as PEM (empty for the system's CAs), the C(client) ID, its C(secret)
-      and its C(callbacks). For V(keycloak), it has the format of C(keycloak_realms).
+    - For a client, it has the C(issuer), its C(ca) as PEM (empty for the system's CAs), the C(client) ID, its
+      C(secret), its C(callbacks), the C(claim) with its roles, and the C(api_clients).
+    - For V(keycloak), it has the format of C(keycloak_realms).
   type: list
   elements: dict
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ..plugin_utils._edge.kong import protected_routes
 from ..plugin_utils._edge.sites import protected_names
 from ..plugin_utils._keycloak import sso
 from ..plugin_utils._site.problems import InvalidError, Problem, plain, schema_problems
@@ -64,7 +66,7 @@ class LookupModule(TrustedRoots):
         if not url:
             fix = "add the service keycloak to site.yml, and set keycloak_url"
             problems.append(Problem("inventory", "site_sso", None, "needs Keycloak's public address", fix))
-        if problems:
+        if problems := problems or list(self._api_client_problems(setting)):
             raise InvalidError(problems)
         if name == "keycloak":
             clients = [client for client, service in CLIENTS.items() if self.hosts(service)]
@@ -77,8 +79,20 @@ class LookupModule(TrustedRoots):
                 "client": name,
                 "secret": "" if name == sso.PUBLIC else self.read(sso.secret(name)).current,
                 "callbacks": self._callbacks(name, setting),
+                "claim": sso.claim(name),
+                "api_clients": setting.get("api_clients", []),
             }
         ]
+
+    def _api_client_problems(self, setting: Mapping[str, Any]) -> Iterator[Problem]:
+        for number, client in enumerate(setting.get("api_clients", ())):
+            key, realm = f"site_sso.api_clients[{number}]", setting["realm"]
+            declared = self.inventory.setting_of("keycloak", "keycloak_realms", {}).get(realm) or {}
+            if client in CLIENTS or client not in (declared.get("clients") or ()):
+                fix = f"declare a client of your own in keycloak_realms.{realm}.clients"
+                yield Problem("inventory", key, client, "not an application's client", fix)
+            elif not self.hosts(CLIENTS[sso.PAGES]):
+                yield Problem("inventory", key, client, "no host checks tokens", "add the service oauth2_proxy")
 
     def _urls(self, names: list[str], service: str, port: str) -> list[str]:
         number = self.catalogue.port(service, port, self.inventory.overrides())
@@ -90,9 +104,13 @@ class LookupModule(TrustedRoots):
             self.inventory.setting("site_domain", "internal"),
             [one["fqdn"] for one in self.hosts(CLIENTS[client])],
         )
-        if client == "pages":
+        if client == sso.PAGES:
             names = protected_names(self.inventory.setting_of("nginx", "nginx_sites", {}), domain)
-            return [f"{url}/oauth2/callback" for url in self._urls(names, "nginx", "https")]
+            routes = protected_routes(self.inventory.setting_of("kong", "kong_services", {}), domain)
+            hosts = [host for route in routes.values() for host in route]
+            urls = [*self._urls(names, "nginx", "https"), *self._urls(hosts, "kong", "https")]
+            urls += [f"https://{host}" for host in hosts]  # through a load balancer in front of Kong
+            return [f"{url}/oauth2/callback" for url in dict.fromkeys(urls)]
         if client == "grafana":
             root = self.inventory.setting_of("grafana", "grafana_settings", {}).get("server", {}).get("root_url")
             urls = [root.rstrip("/")] if root else self._urls(members, "grafana", "web")

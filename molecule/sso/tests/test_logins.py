@@ -8,17 +8,8 @@ from __future__ import annotations
 import hvac
 import pytest
 
-from molecule.sso.conftest import Site, status
+from molecule.sso.conftest import Site, start_echo, status
 from tests.waiting import eventually
-
-#: A backend that returns the request's headers.
-ECHO = """import http.server as http, json
-class Echo(http.BaseHTTPRequestHandler):
-    def do_GET(self):
-        self.send_response(200)
-        self.end_headers()
-        self.wfile.write(json.dumps({name.title(): value for name, value in self.headers.items()}).encode())
-http.HTTPServer(("127.0.0.1", 8099), Echo).serve_forever()"""
 
 
 def test_one_login_opens_all_monitoring_pages_for_an_administrator(site: Site) -> None:
@@ -35,7 +26,7 @@ def test_a_viewer_sees_prometheus_but_cannot_reach_alertmanager(site: Site) -> N
 
 
 def test_a_path_admits_only_its_group_and_tells_the_backend_who_it_is(site: Site) -> None:
-    site.keycloak.lab.run("edge-a1", "cat > /run/echo.py; systemd-run -p RuntimeMaxSec=300 python3 /run/echo.py", ECHO)
+    start_echo(site.keycloak.lab)
     page = site.open("reports", "sam")
     page.evaluate("document.cookie = 'theme=dark'")
     page.set_extra_http_headers({"X-Forwarded-User": "olga"})

@@ -37,6 +37,9 @@ CREDENTIAL_FIELDS = {
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
 #: Keys of a Kong service that are derived from its name and from `service` or `to`.
 _DERIVED = ("name", "host", "protocol", "url")
+#: The role's plugin for single sign-on.
+SSO_PLUGIN = "holdfast-sso"
+_HOST = r"[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?"
 
 
 def build_entities(
@@ -49,9 +52,7 @@ def build_entities(
 
     :raises InvalidError: the variables are invalid.
     """
-    variables = _string_keys(variables)
-    if problems := schema_problems(variables, "kong", "kong"):
-        raise InvalidError(problems)
+    variables = _validated(variables)
     ca_certificates = [{"id": _stable_id(text), "cert": f"{text}\n"} for text in _CERTIFICATE.findall(roots)]
     trust = {"tls_verify": True, "tls_verify_depth": 3, "ca_certificates": [item["id"] for item in ca_certificates]}
     services, upstreams = [], []
@@ -61,21 +62,24 @@ def build_entities(
             raise backends.invalid_value(f"kong_services.{name}.{key}", None, "the role sets this itself", fix)
         upstream, server = _upstream(name, item, context)
         upstreams.append(upstream)
-        routes = item.get("routes") or {name: {"hosts": [f"{name}.{context.domain}" if context.domain else name]}}
-        kong_fields = {key: value for key, value in item.items() if key not in ("service", "port", "to", "upstream")}
+        routes = sorted(_routes(name, item, context.domain).items())
         services.append(
             {
                 **(trust if "service" in item and server["scheme"] == "https" else {}),
-                **kong_fields,
+                **_without(item, "service", "port", "to", "upstream", "sso"),
                 "name": name,
                 "host": name,
                 "protocol": server["scheme"],
-                "routes": [{**route, "name": key, **_plugins(route)} for key, route in sorted(routes.items())],
+                "routes": [{**_without(route, "sso"), "name": key, **_plugins(route)} for key, route in routes],
                 **_plugins(item),
             }
         )
     consumers = [_consumer(name, item, read) for name, item in sorted(variables["kong_consumers"].items())]
     _check_unique_keys(consumers)
+    plugins = _plugins({"plugins": variables["kong_plugins"]})["plugins"]
+    if protected := protected_routes(variables["kong_services"], context.domain):
+        hosts = sorted({host for names in protected.values() for host in names})
+        plugins.append({"name": SSO_PLUGIN, "config": {"hosts": hosts}})
     return {
         "services": services,
         "upstreams": upstreams,
@@ -90,8 +94,41 @@ def build_entities(
             for sni in item["names"]
         ],
         "ca_certificates": ca_certificates,
-        **_plugins({"plugins": variables["kong_plugins"]}),
+        "plugins": plugins,
     }
+
+
+def protected_routes(services: Mapping[str, Any], domain: str) -> dict[str, list[str]]:
+    """Return the hosts of each route with single sign-on, by the route's key in the inventory.
+
+    :raises InvalidError: the services are invalid, or Keycloak could not send a person back to a route.
+    """
+    protected = {}
+    for name, service in _validated({"kong_services": services})["kong_services"].items():
+        for key, route in _routes(name, service, domain).items():
+            if route.get("sso", service.get("sso")):
+                where = f"kong_services.{name}" + (f".routes.{key}" if "routes" in service else "")
+                hosts = route.get("hosts")
+                if not hosts or not all(re.fullmatch(_HOST, host) for host in hosts):
+                    fix = "list the route's DNS names, without wildcards and ports"
+                    raise backends.invalid_value(f"{where}.hosts", hosts, "single sign-on needs exact names", fix)
+                protected[where] = [host.lower() for host in hosts]
+    return protected
+
+
+def _validated(variables: Mapping[str, Any]) -> Any:
+    variables = _string_keys(variables)
+    if problems := schema_problems(variables, "kong", "kong"):
+        raise InvalidError(problems)
+    return variables
+
+
+def _routes(name: str, service: Mapping[str, Any], domain: str) -> Mapping[str, Any]:
+    return service.get("routes") or {name: {"hosts": [f"{name}.{domain}" if domain else name]}}
+
+
+def _without(entity: Mapping[str, Any], *keys: str) -> dict[str, Any]:
+    return {key: value for key, value in entity.items() if key not in keys}
 
 
 def _string_keys(value: Any) -> Any:
@@ -111,12 +148,10 @@ def _stable_id(name: str) -> str:
 
 def _plugins(entity: Mapping[str, Any]) -> dict[str, Any]:
     """Return the plugins of an entity. Strings in their settings are secret, except plain words such as `local`."""
-    plugins = entity.get("plugins") or {}
-    return {
-        "plugins": [
-            {"name": name, "config": redaction.mark_settings(config)} for name, config in sorted(plugins.items())
-        ]
-    }
+    plugins = {name: redaction.mark_settings(config) for name, config in (entity.get("plugins") or {}).items()}
+    if "sso" in entity:  # a route's instance without a group overrides its service's
+        plugins[SSO_PLUGIN] = {"group": entity["sso"]} if entity["sso"] else {}
+    return {"plugins": [{"name": name, "config": config} for name, config in sorted(plugins.items())]}
 
 
 def _upstream(name: str, spec: Mapping[str, Any], context: SiteContext) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -169,9 +204,7 @@ def _health_checks(server: Mapping[str, Any], path: str) -> dict[str, Any]:
 def _consumer(name: str, spec: Mapping[str, Any], read: Callable[[str], Secret]) -> dict[str, Any]:
     """Return a consumer with all currently valid credentials: two of each during a rotation."""
     where = f"kong_consumers.{name}"
-    consumer = {
-        key: value for key, value in spec.items() if key not in ("key", "groups", "plugins", *CREDENTIAL_FIELDS)
-    }
+    consumer = _without(spec, "key", "groups", "plugins", *CREDENTIAL_FIELDS)
     for kind in sorted(consumer.keys() & redaction.SECRET_FIELDS.keys()):
         if not isinstance(consumer[kind], list) or not all(isinstance(item, Mapping) for item in consumer[kind]):
             raise backends.invalid_value(f"{where}.{kind}", None, "must be a list of mappings", "use Kong's own format")
@@ -212,11 +245,7 @@ def certificate_names(entities: Mapping[str, Any]) -> list[str]:
         *(route for service in entities["services"] for route in service.get("routes", ())),
     ]
     route_hosts = {host for route in routes for host in route.get("hosts") or ()}
-    return sorted(
-        host
-        for host in route_hosts - custom_names
-        if re.fullmatch(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?", host)
-    )
+    return sorted(host for host in route_hosts - custom_names if re.fullmatch(rf"(\*\.)?{_HOST}", host))
 
 
 def serialize(entities: Mapping[str, Any]) -> str:

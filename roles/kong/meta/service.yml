@@ -2,7 +2,7 @@
 # Service descriptor for Kong, the API gateway.
 tier: edge
 kind: replicated
-after: [base, kong_database]
+after: [base, kong_database, oauth2_proxy]
 ports:
   https: {number: 8443}
   status: {number: 8100}

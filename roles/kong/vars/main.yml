@@ -59,7 +59,8 @@ __kong_entities: >-
   {{ lookup('holdfast.platform.kong_entities', {'kong_services': kong_services, 'kong_consumers': kong_consumers,
      'kong_certificates': kong_certificates, 'kong_plugins': __kong_metrics | combine(kong_plugins, recursive=true),
      'roots': lookup('holdfast.platform.trusted_roots')},
-     deck=query('holdfast.platform.documents', kong_deck_files | holdfast.platform.listed, variable='kong_deck_files'), deck_env=kong_deck_env) }}
+     deck=query('holdfast.platform.documents', kong_deck_files | holdfast.platform.listed, variable='kong_deck_files'), deck_env=kong_deck_env,
+     sso='oauth2_proxy' in group_names or __kong_role == 'control_plane') }}
 
 # The plugin that exports request and upstream metrics.
 __kong_metrics: {prometheus: {status_code_metrics: true, latency_metrics: true, upstream_health_metrics: true}}
@@ -72,6 +73,7 @@ __kong_files: >-
   {%- set entities = __kong_entities -%}
   {{ {'/etc/kong/kong.conf': {'mode': '0600', 'effect': 'reload'},
       '/etc/kong/wildcard': {'effect': 'restart', 'when': __kong_has_vip},
+      '/usr/local/share/lua/5.1/kong/plugins/holdfast-sso/*': {'effect': 'reload'},
       '/etc/kong/serves.conf': {'effect': 'reload', 'when': __kong_has_database},
       '/etc/kong/control.cfg': {'unit': __kong_proxy_unit, 'effect': 'reload', 'when': __kong_is_data_plane},
       '/etc/systemd/system/holdfast-kong-control.service': {'unit': __kong_proxy_unit, 'effect': 'restart', 'when': __kong_is_data_plane},
@@ -92,7 +94,10 @@ __kong_admin:
 
 # kong.conf: the overridable settings, followed by the reserved ones.
 __kong_configuration: >-
-  {{ __kong_overridable | combine(kong_settings | holdfast.platform.unreserved('kong_settings', __kong_reserved)) | combine(__kong_reserved) }}
+  {{ __kong_overridable | combine(kong_settings | holdfast.platform.unreserved('kong_settings', __kong_reserved), __kong_reserved, __kong_loaded) }}
+# Every member loads the role's plugin, because Kong refuses to start if its database uses a plugin that it lacks.
+__kong_loaded:
+  plugins: "{{ kong_settings.plugins | default('bundled') | holdfast.platform.listed + ['holdfast-sso'] }}"
 __kong_reserved: >-
   {{ __kong_fixed | combine(__kong_with_database if __kong_has_database else __kong_without_database,
                             {'traditional': {}, 'control_plane': __kong_control_plane, 'data_plane': __kong_data_plane}[__kong_role]) }}

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Check the logins of nginx's protected paths
+    short_description: Check logins for nginx and Kong
     version_added: 0.3.0
     description: The variables of defaults/main.yml, with their types.
     options:

@@ -1,5 +1,5 @@
 ---
-# Service descriptor for OAuth2 Proxy, which checks the logins of nginx's protected paths. It runs on the nginx hosts, behind a Unix socket.
+# Service descriptor for OAuth2 Proxy, which checks logins for nginx and Kong. It runs on their hosts, behind a Unix socket.
 title: OAuth2 Proxy
 tier: edge
 kind: stateless

@@ -72,3 +72,22 @@ def test_a_protected_path_is_refused_on_a_host_without_the_proxy(tmp_path):
     )
     assert "nginx_sites.office.paths./.sso" in values["sites"]
     assert "lacks the service oauth2_proxy" in values["sites"]
+
+
+def test_a_protected_route_is_refused_on_a_host_without_the_proxy(tmp_path):
+    services = {"shop": {"to": ["http://10.9.0.1"], "sso": "viewer"}}
+    wanted = {"entities": "{{ __kong_entities.shown }}"}
+    error = evaluate_in_role(tmp_path, "kong", site("kong"), wanted, kong_services=services)["entities"]
+    assert "kong_services.shop: has single sign-on, but this host lacks the service oauth2_proxy" in error
+
+
+def test_kong_loads_the_plugin_beside_the_sites_own(tmp_path):
+    wanted, settings = {"conf": "etc/kong/kong.conf.j2"}, {"plugins": "bundled, billing"}
+    conf = evaluate_in_role(tmp_path, "kong", site("kong"), wanted, kong_settings=settings)["conf"]
+    assert "plugins = bundled,billing,holdfast-sso" in conf.splitlines()
+
+
+def test_an_undeclared_api_client_is_refused(tmp_path):
+    variables = SSO | {"site_sso": SSO["site_sso"] | {"api_clients": ["shopp"]}}
+    error = evaluate_in_role(tmp_path, "vault", inventory(), {"sso": "{{ __vault_sso }}"}, **variables)["sso"]
+    assert 'site_sso.api_clients[0] ("shopp"): not an application' in error

@@ -158,3 +158,30 @@ def test_consumer_keeps_native_kong_lists_with_credentials_masked() -> None:
     assert office["acls"] == [{"group": "a"}, {"group": "b"}]
     assert [item["key"] for item in office["keyauth_credentials"]] == ["Own", "key-of-today", "key-of-tomorrow"]
     assert "Own" not in kong.serialize_redacted(config)
+
+
+def test_single_sign_on_becomes_plugins_and_lists_only_the_protected_hosts() -> None:
+    routes = {"all": {"hosts": ["Shop.example.org"]}, "open": {"hosts": ["*.example.org"], "sso": False}}
+    config = build_config(services={"shop": {"to": ["http://10.9.0.1"], "sso": "/sales", "routes": routes}})
+    [service] = config["services"]
+    assert "sso" not in {*service, *service["routes"][1]}
+    assert [entity["plugins"] for entity in (config, service, *service["routes"])] == [
+        [{"name": "holdfast-sso", "config": {"hosts": ["shop.example.org"]}}],
+        [{"name": "holdfast-sso", "config": {"group": "/sales"}}],
+        [],
+        [{"name": "holdfast-sso", "config": {}}],
+    ]
+
+
+@pytest.mark.parametrize(
+    ("route", "key"),
+    [
+        ({"paths": ["/"], "sso": "admin"}, "hosts"),
+        ({"hosts": ["*.example.org"], "sso": "admin"}, "hosts"),
+        ({"hosts": ["a.example.org"], "sso": "/a,/b"}, "sso"),
+        ({"hosts": ["a.example.org"], "sso": True}, "sso"),
+    ],
+)
+def test_a_bad_protected_route_is_refused_by_key(route: dict[str, Any], key: str) -> None:
+    with pytest.raises(InvalidError, match=f"kong_services.shop.routes.all.{key}"):
+        build_config(services={"shop": {"to": ["http://10.9.0.1"], "routes": {"all": route}}})

@@ -1,0 +1,1 @@
+../../vault/group_vars/etcd.yml

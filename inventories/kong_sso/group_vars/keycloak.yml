@@ -1,0 +1,1 @@
+../../keycloak/group_vars/keycloak.yml
