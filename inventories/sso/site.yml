@@ -6,7 +6,6 @@ domain: sso.internal
 lab: true
 network: 10.88.0.0/16
 admin: [10.88.1.1]      # the zone gateway, which is the lab machine
-backups: false
 zones:
   a: {cidr: 10.88.1.0/24}
 pools:
@@ -24,5 +23,5 @@ pools:
     generate: {zones: [a], per_zone: 1, first: 21}        # edge-a1 is 10.88.1.21
   watch:
     tier: ops
-    services: [prometheus, alertmanager]
+    services: [prometheus, alertmanager, backup_store]
     generate: {zones: [a], per_zone: 1, first: 61}        # watch-a1 is 10.88.1.61

@@ -14,9 +14,9 @@ import requests
 from playwright.sync_api import Browser, Page
 
 from molecule.keycloak.conftest import PASSWORD, Keycloak
-from molecule.sso.conftest import PEOPLE, start_echo
+from molecule.sso.conftest import add_people, start_echo, visiting
 from tests.lab.running import RunningLab
-from tests.logins import interactive, sign_in
+from tests.logins import sign_in
 from tests.waiting import eventually
 
 NAME = "reports.sso.internal:8443"
@@ -44,13 +44,9 @@ class Gateway:
 @pytest.fixture(scope="session")
 def gateway(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Gateway]:
     """Return the gateway, after starting its backend and adding the people."""
-    ca = tmp_path_factory.mktemp("sso") / "ca.crt"
-    ca.write_text(lab.run("edge-a1", "cat /etc/holdfast/ca.crt"))
     start_echo(lab)
-    keycloak = Keycloak(lab, ca, "login.sso.internal:8443", "edge-a1")
-    for name in PEOPLE.keys() - keycloak.users():
-        keycloak.add_user(name, PEOPLE[name])
-    with interactive({"*.sso.internal": lab.address("edge-a1")}) as browser:
-        gateway = Gateway(browser, keycloak)
+    with visiting(lab, tmp_path_factory.mktemp("sso"), "login.sso.internal:8443") as site:
+        add_people(site.keycloak)
+        gateway = Gateway(site.browser, site.keycloak)
         eventually(lambda: gateway.get("/public").ok, 30, "Kong sees the backend")
         yield gateway

@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
+from pathlib import Path
 from urllib.parse import parse_qsl, urlsplit
 
 import hvac
@@ -63,13 +65,23 @@ def start_echo(lab: RunningLab) -> None:
     lab.run("edge-a1", f"{command}; curl -s --retry 9 --retry-connrefused http://127.0.0.1:8099", ECHO)
 
 
-@pytest.fixture(scope="session")
-def site(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """Return the site, after adding the people."""
-    ca = tmp_path_factory.mktemp("sso") / "ca.crt"
-    ca.write_text(lab.run("edge-a1", "cat /etc/holdfast/ca.crt"))
-    keycloak = Keycloak(lab, ca, "login.sso.internal", "edge-a1")
+def add_people(keycloak: Keycloak) -> None:
     for name in PEOPLE.keys() - keycloak.users():
         keycloak.add_user(name, PEOPLE[name])
+
+
+@contextmanager
+def visiting(lab: RunningLab, directory: Path, login: str = "login.sso.internal") -> Iterator[Site]:
+    """Start a browser for the lab's current addresses. login: Keycloak's host[:port]."""
+    ca = directory / "ca.crt"
+    ca.write_text(lab.run("edge-a1", "cat /etc/holdfast/ca.crt"))
     with interactive({"*.sso.internal": lab.address("edge-a1")}) as browser:
-        yield Site(browser, keycloak, Vault(lab, ca))
+        yield Site(browser, Keycloak(lab, ca, login, "edge-a1"), Vault(lab, ca))
+
+
+@pytest.fixture(scope="module")
+def site(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    """Return the site, after adding the people."""
+    with visiting(lab, tmp_path_factory.mktemp("sso")) as visited:
+        add_people(visited.keycloak)
+        yield visited

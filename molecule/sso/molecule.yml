@@ -1,5 +1,5 @@
 ---
-# Logins in Chromium to the monitoring pages, a protected path and Vault. The site is inventories/sso.
+# Logins in Chromium to the monitoring pages, a protected path and Vault, also after the loss of all hosts. The site is inventories/sso.
 scenario:
   name: sso
 ansible:
@@ -9,3 +9,5 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/sso
   env:
     HOLDFAST_SITE: sso
+  playbooks:
+    prepare: ../shared/fresh_with_bucket.yml

@@ -93,6 +93,17 @@ class Vault:
         """Deploy only Vault, with extra variables."""
         return self.lab.play(ROOT / "playbooks/site.yml", "--tags", "vault", "-e", json.dumps(variables), *options)
 
+    def as_backend(self, directory: Path) -> tuple[str, str]:
+        """Return the options for a run that keeps the site's secrets in this Vault, at holdfast/lab."""
+        login, settings = directory / "login.yml", directory / "backend.json"
+        login.touch(0o600)
+        login.write_text(json.dumps({"role_id": "controller", "secret_id": self.lab.secret("vault/controller")}))
+        server = {"url": f"https://{self.lab.address('data-a1')}:8200", "ca_file": str(self.ca), "path": "holdfast/lab"}
+        settings.write_text(
+            json.dumps({"secrets_backend": "site", "secrets_kv": {**server, "credentials_file": str(login)}})
+        )
+        return "-e", f"@{settings}"
+
     def sql(self, user: dict[str, str], statement: str, host: str = "data-a1") -> str:
         """Run a statement through the pooler as a temporary user, and return its output or error."""
         target = f"host=postgresql.secrets.internal port=5000 dbname=shop user={user['username']} connect_timeout=3"

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -14,16 +13,10 @@ from tests.drills import Drills
 
 
 def test_a_secret_that_is_newer_than_vaults_backup_survives_its_restore(vault: Vault, tmp_path: Path) -> None:
-    login, settings = tmp_path / "login.yml", tmp_path / "backend.json"
-    login.touch(0o600)
-    login.write_text(json.dumps({"role_id": "controller", "secret_id": vault.lab.secret("vault/controller")}))
-    server = {"url": f"https://{vault.lab.address('data-a1')}:8200", "ca_file": str(vault.ca), "path": "holdfast/lab"}
-    settings.write_text(
-        json.dumps({"secrets_backend": "site", "secrets_kv": {**server, "credentials_file": str(login)}})
-    )
+    backend = vault.as_backend(tmp_path)
 
     def holdfast(*command: str) -> str:
-        return " ".join(vault.holdfast(*command, "-e", f"@{settings}").split())
+        return " ".join(vault.holdfast(*command, *backend).split())
 
     def stored() -> str:
         return read(vault.admin(), "holdfast/lab/shop")["session_key"]["current"]

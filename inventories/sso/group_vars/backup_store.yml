@@ -1,0 +1,1 @@
+../../vault/group_vars/backup_store.yml
