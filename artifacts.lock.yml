@@ -329,7 +329,7 @@ artifacts:
       modules:
         github.com/oauth2-proxy/oauth2-proxy/v7: v{version}
       sha256:
-        amd64: d3f77220fcc9b7e2ec11226126b5dab8fb4f9e5887cb88483dd79e196345039e
+        amd64: a373962e94a3f32777513d78125eeec7a548bc9e5ec97b1d8cf93ee787d89426
 
   # The object store. Its Go module has no tags for these releases, so a source build uses a commit that reports this version.
   seaweedfs:
