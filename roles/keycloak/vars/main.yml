@@ -24,7 +24,7 @@ __keycloak_oldest: >-
   {{ ((__keycloak_deployed or [__keycloak_site_version]) | map('split', '.') | map('map', 'int') | map('list') | min) | join('.') }}
 
 # The driver would use only the first address of a name, so it gets all members. Each routes to the leader, whose certificate matches only its own
-# address. Connections therefore depend on no other host than the leader.
+# address. Connections therefore depend on no other host than the leader. The driver's own check for a primary would only delay a failover.
 __keycloak_postgresql: "{{ lookup('holdfast.platform.hosts', 'postgresql') }}"
 __keycloak_postgresql_port: "{{ lookup('holdfast.platform.port', 'postgresql', 'leader') }}"
 __keycloak_database_addresses: >-
@@ -32,7 +32,7 @@ __keycloak_database_addresses: >-
 # Without prepareThreshold, PgBouncer would keep statements that a migration has made invalid.
 __keycloak_database_url: >-
   jdbc:postgresql://{{ __keycloak_database_addresses }}/keycloak?sslmode=verify-full&sslrootcert={{ __keycloak_pki
-  }}/ca.crt&connectTimeout=3&tcpKeepAlive=true&prepareThreshold=0
+  }}/ca.crt&targetServerType=any&connectTimeout=3&tcpKeepAlive=true&prepareThreshold=0
 __keycloak_logins:
   - secret: keycloak/database
     user: keycloak_app
