@@ -3,7 +3,7 @@
 local http = require "resty.http"
 
 local SOCKET, TIMEOUT_MS = "unix:/run/oauth2-proxy.sock", 30000
-local SESSION_COOKIE = [[(?:^|;) *__Host-holdfast=[^;]*]]
+local SESSION_COOKIE = [[(?:^|;) *__Host-holdfast(?:_\d+)?=[^;]*]]
 local IDENTITY = {
   ["X-Forwarded-User"] = "X-Auth-Request-Preferred-Username",
   ["X-Forwarded-Groups"] = "X-Auth-Request-Groups",
