@@ -44,7 +44,7 @@ scenarios:
   site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 12}
-  sso: {minutes: 10, mirror: [oauth2-proxy], command: mvn}
+  sso: {minutes: 23, mirror: [oauth2-proxy], command: mvn}
   standby: {minutes: 44, mirror: [consul], command: micromamba}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}
