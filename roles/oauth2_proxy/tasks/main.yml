@@ -2,7 +2,8 @@
 - name: Require single sign-on, and nginx or Kong
   ansible.builtin.assert:
     that: [__oauth2_proxy_sso | length > 0, "'nginx' in group_names or 'kong' in group_names"]
-    fail_msg: "{{ 'oauth2_proxy: add this service only to nginx and Kong hosts' if __oauth2_proxy_sso else 'site_sso: missing; the service oauth2_proxy needs it' }}"
+    fail_msg: >-
+      {{ 'oauth2_proxy: add this service only to nginx and Kong hosts' if __oauth2_proxy_sso else 'site_sso: missing; the service oauth2_proxy needs it' }}
     quiet: true
 
 - name: Install the packages
