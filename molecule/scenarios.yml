@@ -2,7 +2,7 @@
 # minutes: typical duration of `make test SCENARIO=name` on two idle cores, excluding builds; omitted if not measured.
 # mirror:  artifacts to build first if they are missing from this machine's mirror.
 # vendor:  a package that only its vendor publishes. The scenario is skipped unless it is in the mirror.
-# command: a program that this machine must have. The scenario is skipped without it.
+# command: programs that this machine must have, separated by spaces. The scenario is skipped without them.
 scenarios:
   alerts: {minutes: 13}
   base: {minutes: 7}
@@ -16,7 +16,7 @@ scenarios:
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
-  kong_sso: {mirror: [oauth2-proxy], vendor: kong, command: mvn}
+  kong_sso: {minutes: 14, mirror: [oauth2-proxy], vendor: kong, command: mvn}
   kubernetes:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
@@ -44,7 +44,7 @@ scenarios:
   site_check_mode: {minutes: 12, mirror: *full}
   site_faults: {minutes: 20, mirror: *full}
   smoke: {minutes: 12}
-  sso: {minutes: 23, mirror: [oauth2-proxy], command: mvn}
+  sso: {minutes: 23, mirror: [oauth2-proxy], command: mvn micromamba}
   standby: {minutes: 44, mirror: [consul], command: micromamba}
   takeover: {minutes: 11}
   takeover_full: {minutes: 25, mirror: *full}

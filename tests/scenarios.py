@@ -29,8 +29,8 @@ class Scenario:
 
     def missing(self) -> str:
         """Return why this machine cannot run the scenario, or an empty string if it can."""
-        if self.command and not shutil.which(self.command):
-            return f"{self.command} is not installed"
+        if absent := [name for name in self.command.split() if not shutil.which(name)]:
+            return f"{absent[0]} is not installed"
         reason = vendor.unavailable_reason(self.vendor) if self.vendor else ""
         return f"{self.vendor}: {reason}" if reason else ""
 
