@@ -11,7 +11,7 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
-  keycloak: {command: mvn}
+  keycloak: {minutes: 28, command: mvn}
   keycloak_upgrade: {minutes: 17, command: mvn}
   kong: {minutes: 9, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
