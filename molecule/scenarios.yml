@@ -2,7 +2,7 @@
 # minutes: typical duration of `make test SCENARIO=name` on two idle cores, excluding builds; omitted if not measured.
 # mirror:  artifacts to build first if they are missing from this machine's mirror.
 # vendor:  a package that only its vendor publishes. The scenario is skipped unless it is in the mirror.
-# command: programs that this machine must have, separated by spaces. The scenario is skipped without them.
+# command: binaries that this machine must have, separated by spaces. The scenario is skipped without them.
 scenarios:
   alerts: {minutes: 13}
   base: {minutes: 7}

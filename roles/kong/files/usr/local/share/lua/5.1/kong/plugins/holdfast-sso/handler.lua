@@ -21,7 +21,7 @@ local function sanitize()
     ngx.req.set_header("Cookie", others ~= "" and others or nil)
     for name in pairs(IDENTITY) do
       ngx.req.clear_header(name)
-      ngx.req.clear_header((name:gsub("-", "_")))  -- CGI and WSGI cannot tell the two spellings apart
+      ngx.req.clear_header((name:gsub("-", "_")))  -- CGI and WSGI treat both spellings as one
     end
   end
   return state.cookies
