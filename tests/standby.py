@@ -9,6 +9,7 @@ import base64
 import secrets
 import time
 from collections.abc import Iterator, Mapping
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -25,6 +26,7 @@ from tests.operating import Holdfast
 from tests.waiting import eventually
 
 ZONE = "example.test"
+BACKUP_STATE = "/var/lib/holdfast/backup"
 
 
 @dataclass(frozen=True)
@@ -70,6 +72,25 @@ class Site:
         finally:
             for host in self.postgresql.members:
                 self.lab.run(host, "nft delete table ip cut", check=False)
+
+    @contextmanager
+    def stalled_refresh(self, service: str) -> Iterator[Future[str]]:
+        """Start a refresh that cannot download its backup until the block ends, and yield its output."""
+        members = services.load(service, self.lab).members
+        for host in members:
+            self.lab.run(host, f"systemd-run --collect --unit=stall flock {BACKUP_STATE}/{service}/lock sleep 600")
+
+        def downloading() -> bool:
+            return any(self.lab.run(host, "ls /run/tmp*/passphrase 2>/dev/null", check=False) for host in members)
+
+        with ThreadPoolExecutor() as pool:
+            try:
+                output = pool.submit(self.holdfast, "refresh", service)
+                eventually(downloading, 120, "the refresh has reached its download")
+                yield output
+            finally:
+                for host in members:
+                    self.lab.run(host, "systemctl stop stall")
 
 
 @dataclass

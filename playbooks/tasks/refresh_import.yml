@@ -1,5 +1,12 @@
 ---
-# Ends the play unless refresh_service has a newer backup to restore.
+# Sets refresh_backup. Its `imported` is empty unless refresh_service has a newer backup to restore.
+- name: Reset the result of the previous service
+  ansible.builtin.set_fact:
+    refresh_backup: {imported: ""}
+
+- name: Require the standby
+  ansible.builtin.import_tasks: refresh_guard.yml
+
 - name: Require the active site's bucket and passphrase
   ansible.builtin.assert:
     that:
@@ -18,6 +25,6 @@
   run_once: true
   register: refresh_imported
 
-- name: Skip the service if it has that backup
-  ansible.builtin.meta: end_play
-  when: refresh_imported.backup.imported | length == 0
+- name: Pass the backup to the restore
+  ansible.builtin.set_fact:
+    refresh_backup: "{{ refresh_imported.backup }}"

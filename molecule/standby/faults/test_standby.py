@@ -112,10 +112,15 @@ def test_primary_keeps_taking_writes_without_its_standby(north: Site, south: Sit
 
 def test_planned_failover_loses_nothing(north: Site, south: Site, bind: NameServer, failover_options, tmp_path) -> None:
     command = disasters.documented("standby", "failover --to south --planned")
-    with writing_to_both(north, south) as (old, new):
+    redis = services.load("redis", south.lab)
+    north.runbook("--site north backup", "redis")
+    with south.stalled_refresh("redis") as refresh, writing_to_both(north, south) as (old, new):
         plan, summary = disasters.confirm(north.lab, [*command, *failover_options(south)])
         new.await_write()
+        assert redis.cli(redis.leader(), "set app:mark south") == "OK"
 
+    assert "south is not the standby" in refresh.result()
+    assert redis.cli(redis.leader(), "get app:mark") == "south"
     pause = pause_between(old, new)
     print(plan[plan.index("Site:") :], summary, f"{len(old.numbers)} writes, paused for {pause:.1f} s", sep="\n")
     assert old.numbers <= south.rows(old.run)
