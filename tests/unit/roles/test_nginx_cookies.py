@@ -22,12 +22,12 @@ TEMPLATE = Path(__file__).parents[3] / "roles/nginx/templates/etc/nginx/nginx.co
 @pytest.fixture(scope="module")
 def address():
     """Yield the socket of an nginx that responds with the cookies that a backend would get."""
-    (cookie_map,) = re.findall(r"(?s)map \$http_cookie .*?\n    }", TEMPLATE.read_text())
+    maps = "".join(re.findall(r"(?s)map \S+ \$\w+_cookies .*?\n    }", TEMPLATE.read_text()))
     paths = " ".join(f"{name}_temp_path {name};" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     nginx = tool("nginx", "nginx", location="usr/sbin")
     with TemporaryDirectory() as directory:
         Path(directory, "conf").write_text(f"""daemon off; master_process off; pid pid; events {{}}
-            http {{ access_log off; {paths} {cookie_map}
+            http {{ access_log off; {paths} {maps}
                 server {{ listen unix:{directory}/socket; return 200 $other_cookies; }} }}""")
         with subprocess.Popen([nginx, "-p", directory, "-c", "conf", "-e", "stderr"]) as server:
             try:
@@ -45,7 +45,8 @@ def address():
         ("__Host-holdfast=s; a=1", "a=1"),
         ("a=1; __Host-holdfast=s; b=2", "a=1; b=2"),
         ("a=1; __Host-holdfast_0=s; __Host-holdfast_1=t; __Host-holdfast_2=u; b=2", "a=1; b=2"),
-        ("__Host-holdfast=old; a=1; __Host-holdfast_0=s;__Host-holdfast_1=t; b=2", "b=2"),
+        ("__Host-holdfast=old; a=1; __Host-holdfast_0=s;__Host-holdfast_1=t; b=2", "a=1; b=2"),
+        ("__Host-holdfast_0=s; a=1; __Host-holdfast_1=t; b=2; __Host-holdfast_2=u; c=3", "a=1; c=3"),
         ("a=__Host-holdfast=1; __Host-holdfast=s", "a=__Host-holdfast=1"),
     ],
 )
