@@ -61,7 +61,7 @@ _raw:
 from typing import Any
 
 from ..plugin_utils._edge import deck, kong
-from ..plugin_utils._edge.backends import SiteContext, invalid_value
+from ..plugin_utils._edge.backends import SiteContext
 from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
@@ -73,11 +73,7 @@ class LookupModule(SecretsLookup):
         declared = dict(terms[0])
         roots = str(declared.pop("roots"))
         context = SiteContext.from_inventory(self.inventory)
-        entities = kong.build_entities(declared, context, self.read, roots)
-        protected = kong.protected_routes(declared["kong_services"], context.domain)
-        if protected and not self.get_option("sso"):
-            reason = "has single sign-on, but this host lacks the service oauth2_proxy"
-            raise invalid_value(next(iter(protected)), None, reason, "see docs/sso.md")
+        entities = kong.build_entities(declared, context, self.read, roots, sso=self.get_option("sso"))
         entities = deck.merge(entities, self.get_option("deck"), self.get_option("deck_env"))
         return [
             {

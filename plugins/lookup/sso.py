@@ -42,7 +42,7 @@ _raw:
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..plugin_utils._edge.kong import protected_routes
+from ..plugin_utils._edge.kong import protected_hosts
 from ..plugin_utils._edge.sites import protected_names
 from ..plugin_utils._keycloak import sso
 from ..plugin_utils._site.problems import InvalidError, Problem, plain, schema_problems
@@ -106,8 +106,7 @@ class LookupModule(TrustedRoots):
         )
         if client == sso.PAGES:
             names = protected_names(self.inventory.setting_of("nginx", "nginx_sites", {}), domain)
-            routes = protected_routes(self.inventory.setting_of("kong", "kong_services", {}), domain)
-            hosts = [host for route in routes.values() for host in route]
+            hosts = protected_hosts(self.inventory.setting_of("kong", "kong_services", {}), domain)
             urls = [*self._urls(names, "nginx", "https"), *self._urls(hosts, "kong", "https")]
             urls += [f"https://{host}" for host in hosts]  # through a load balancer in front of Kong
             return [f"{url}/oauth2/callback" for url in dict.fromkeys(urls)]

@@ -43,12 +43,13 @@ _HOST = r"[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?"
 
 
 def build_entities(
-    variables: Mapping[str, Any], context: SiteContext, read: Callable[[str], Secret], roots: str
+    variables: Mapping[str, Any], context: SiteContext, read: Callable[[str], Secret], roots: str, *, sso: bool = True
 ) -> dict[str, list[dict[str, Any]]]:
     """Return all entities, grouped by Kong's entity kinds, with credentials marked as `Hidden`.
 
     variables: `kong_services`, `kong_consumers`, `kong_certificates` and `kong_plugins`. read: returns a
     secret by its path. roots: the CA certificates that verify the site's own services, in PEM format.
+    sso: whether the host can serve routes with single sign-on.
 
     :raises InvalidError: the variables are invalid.
     """
@@ -77,7 +78,10 @@ def build_entities(
     consumers = [_consumer(name, item, read) for name, item in sorted(variables["kong_consumers"].items())]
     _check_unique_keys(consumers)
     plugins = _plugins({"plugins": variables["kong_plugins"]})["plugins"]
-    if protected := protected_routes(variables["kong_services"], context.domain):
+    if protected := _protected_routes(variables["kong_services"], context.domain):
+        if not sso:
+            reason = "has single sign-on, but this host lacks the service oauth2_proxy"
+            raise backends.invalid_value(next(iter(protected)), None, reason, "see docs/sso.md")
         hosts = sorted({host for names in protected.values() for host in names})
         plugins.append({"name": SSO_PLUGIN, "config": {"hosts": hosts}})
     return {
@@ -98,13 +102,19 @@ def build_entities(
     }
 
 
-def protected_routes(services: Mapping[str, Any], domain: str) -> dict[str, list[str]]:
-    """Return the hosts of each route with single sign-on, by the route's key in the inventory.
+def protected_hosts(services: Mapping[str, Any], domain: str) -> list[str]:
+    """Return the hosts of the routes with single sign-on.
 
     :raises InvalidError: the services are invalid, or Keycloak could not send a person back to a route.
     """
+    routes = _protected_routes(_validated({"kong_services": services})["kong_services"], domain)
+    return [host for hosts in routes.values() for host in hosts]
+
+
+def _protected_routes(services: Mapping[str, Any], domain: str) -> dict[str, list[str]]:
+    """Return the hosts of each route with single sign-on, by the route's key in the inventory."""
     protected = {}
-    for name, service in _validated({"kong_services": services})["kong_services"].items():
+    for name, service in services.items():
         for key, route in _routes(name, service, domain).items():
             if route.get("sso", service.get("sso")):
                 where = f"kong_services.{name}" + (f".routes.{key}" if "routes" in service else "")
