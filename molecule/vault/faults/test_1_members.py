@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Zone loss, the guard, an upgrade, and a lost disk."""
+"""Zone loss, the guard, an upgrade, a reboot, and a lost disk."""
 
 from __future__ import annotations
 
@@ -107,13 +107,29 @@ def test_an_upgrade_ends_with_the_active_member(vault: Vault) -> None:
         assert vault.lab.run(member, f"dpkg-query -Wf '${{Version}}' {vault.package}").endswith("-next")
 
 
-def test_a_member_is_removed_and_returns_with_an_empty_disk(vault: Vault) -> None:
+def test_the_active_member_is_unsealed_after_a_reboot(vault: Vault) -> None:
+    active, processes = vault.active(), vault.processes()
+    with vault.writing() as ledger:
+        vault.holdfast("reboot", "--host", active, "--yes")
+    print(ledger)
+    assert [name for name, old, new in zip(MEMBERS, processes, vault.processes(), strict=True) if old != new] == [
+        active
+    ]
+    assert ledger.longest_gap() < 10
+    vault.assert_intact(ledger, active)
+
+
+def test_a_removed_member_returns_with_an_empty_disk_before_the_others_restart(vault: Vault) -> None:
+    processes = vault.processes()
     with vault.writing() as ledger:
         remove, deploy, verify = runbook("Replacing a member")
         vault.holdfast("remove", "data-b1", "--yes", "--", "--skip-tags", "etcd,postgresql")
         assert remove == ["remove", "data-b1"]
         assert "data-b1 is unreachable" in " ".join(vault.holdfast(*verify, code=2).split())
         vault.lab.run("data-b1", WIPE)
+        for member in MEMBERS:
+            vault.lab.run(member, EDIT)
         vault.holdfast(*deploy, "vault")
+    assert set(vault.processes()).isdisjoint(processes)
     vault.holdfast(*verify)
     vault.assert_intact(ledger, "data-b1")
