@@ -11,6 +11,7 @@ import shlex
 import threading
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
@@ -57,10 +58,10 @@ class Vault:
         self.static = lab.site == "openbao"
         self.package = "openbao" if self.static else "vault"
 
-    def client(self, member: str, token: str = "", timeout: float = 30) -> hvac.Client:
+    def client(self, member: str, token: str = "", timeout: float = 30, port: int = 8200) -> hvac.Client:
         session = requests.Session()
         session.trust_env, session.verify = False, str(self.ca)
-        return hvac.Client(f"https://{self.lab.address(member)}:8200", token, timeout=timeout, session=session)
+        return hvac.Client(f"https://{self.lab.address(member)}:{port}", token, timeout=timeout, session=session)
 
     def active(self, members: tuple[str, ...] = MEMBERS) -> str:
         return next(name for name in members if self.client(name).sys.read_leader_status().get("is_self"))
@@ -88,6 +89,11 @@ class Vault:
 
     def processes(self) -> list[str]:
         return [self.lab.run(member, "systemctl show -P MainPID vault").strip() for member in MEMBERS]
+
+    def wipe(self) -> None:
+        """Stop all members and delete their data."""
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda member: self.lab.run(member, WIPE), MEMBERS))
 
     def deploy(self, *options: str, **variables: object) -> Any:
         """Deploy only Vault, with extra variables."""

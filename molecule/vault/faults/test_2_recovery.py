@@ -6,12 +6,11 @@
 from __future__ import annotations
 
 import time
-from concurrent.futures import ThreadPoolExecutor
 
 import hvac
 import pytest
 
-from molecule.vault.conftest import MEMBERS, WIPE, Vault, read, runbook
+from molecule.vault.conftest import Vault, read, runbook
 from tests.drills import Drills
 
 
@@ -62,8 +61,7 @@ def test_a_drill_opens_the_earlier_backup_and_revokes_no_live_lease(vault: Vault
 
 
 def test_a_restore_after_the_loss_of_all_members_keeps_todays_credentials(vault: Vault, before: dict) -> None:
-    with ThreadPoolExecutor() as pool:
-        list(pool.map(lambda member: vault.lab.run(member, WIPE), MEMBERS))
+    vault.wipe()
     assert "the backup stores have backups of a previous vault cluster" in vault.deploy().stdout
     # A bootstrap whose response was lost has left data for which nobody has the key shares.
     vault.lab.run("data-a1", "echo {} > /var/lib/holdfast/vault/initialization.json")

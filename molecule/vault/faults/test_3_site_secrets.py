@@ -5,10 +5,9 @@
 
 from __future__ import annotations
 
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from molecule.vault.conftest import MEMBERS, WIPE, Vault, read
+from molecule.vault.conftest import Vault, read
 from tests.drills import Drills
 
 
@@ -30,8 +29,7 @@ def test_a_secret_that_is_newer_than_vaults_backup_survives_its_restore(vault: V
     new = stored()
     assert old != new == vault.lab.secret("shop/session_key")
 
-    with ThreadPoolExecutor() as pool:
-        list(pool.map(lambda member: vault.lab.run(member, WIPE), MEMBERS))
+    vault.wipe()
     assert "using the secrets in" in holdfast("restore", "vault", "--yes")
     assert stored() == old
     assert "using the secrets in" not in holdfast("deploy", "vault")
