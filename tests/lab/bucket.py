@@ -13,7 +13,6 @@ import hashlib
 import json
 import re
 import secrets
-import shutil
 import socket
 import time
 from collections.abc import Mapping
@@ -27,7 +26,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._cluster import 
 from . import machine
 
 VERSION = "4.18"
-PREFIX = machine.STATE / f"seaweedfs-{VERSION}"
 BUCKET = "backups"
 LOCK = b"""<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled>
 <Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>"""
@@ -36,16 +34,6 @@ LOCK = b"""<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnable
 def process_name(lab: str) -> str:
     """Return the name under which a lab's bucket server is recorded. Its command line contains it."""
     return f"bucket-{lab}"
-
-
-def _binary() -> Path:
-    if not (PREFIX / "bin/weed").exists():
-        if not shutil.which("micromamba"):
-            raise machine.LabError("the lab's bucket needs micromamba, to install SeaweedFS from conda-forge")
-        machine.log_progress(f"installing SeaweedFS {VERSION} in {PREFIX}")
-        channel = ["--override-channels", "--channel", "conda-forge"]
-        machine.run(["micromamba", "create", "--yes", "--prefix", str(PREFIX), *channel, f"seaweedfs={VERSION}"])
-    return PREFIX / "bin/weed"
 
 
 def _free_ports(count: int) -> list[int]:
@@ -93,7 +81,8 @@ def ensure(home: Path, address: str) -> dict[str, str]:
             **{"s3.ip.bind": address, "s3.port.iceberg": 0, "s3.config": directory / "s3.json"},
             **{"s3.cert.file": directory / "ca.crt", "s3.key.file": directory / "key.pem"},
         }
-        machine.start(name, [str(_binary()), "server", *(f"-{option}={value}" for option, value in options.items())])
+        weed = machine.conda(f"seaweedfs-{VERSION}", f"seaweedfs={VERSION}") / "weed"
+        machine.start(name, [str(weed), "server", *(f"-{option}={value}" for option, value in options.items())])
     admin, hosts = (one["credentials"][0] for one in json.loads((directory / "s3.json").read_text())["identities"])
     settings = {
         "endpoint": f"https://{address}:{ports['s3.port']}",

@@ -59,6 +59,28 @@ def require(binaries: dict[str, str]) -> bool:
     return True
 
 
+def conda(name: str, *packages: str) -> Path:
+    """Return the `bin` directory of an environment with packages from conda-forge, creating it once per machine."""
+    prefix = STATE / name
+    if not (prefix / "complete").exists():
+        if not shutil.which("micromamba"):
+            raise LabError(f"the lab needs micromamba, to install {name} from conda-forge")
+        log_progress(f"installing {', '.join(packages)} in {prefix}")
+        run(
+            [
+                "micromamba",
+                "create",
+                "--yes",
+                f"--prefix={prefix}",
+                "--override-channels",
+                "--channel=conda-forge",
+                *packages,
+            ]
+        )
+        (prefix / "complete").touch()
+    return prefix / "bin"
+
+
 #: Sysctls that the kubelet requires (kubernetes/pkg/kubelet/cm). They are machine-wide, so hosts cannot set them.
 KUBELET_SYSCTLS = {
     "vm/overcommit_memory": 1,

@@ -9,6 +9,7 @@ import copy
 import time
 from pathlib import Path
 
+import hvac
 import pytest
 import yaml
 
@@ -18,12 +19,14 @@ from ansible_collections.holdfast.platform.plugins.module_utils._vault.client im
 from ansible_collections.holdfast.platform.plugins.plugin_utils._pki import authority
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.model import Policy, generate
 from ansible_collections.holdfast.platform.plugins.plugin_utils._vault import declarations
+from tests.integration.api_server import api_server
 from tests.lab.running import ROOT
 
 pytestmark = pytest.mark.full
 SHOP = yaml.safe_load((ROOT / "inventories/vault/group_vars/all/shop.yml").read_text())
 #: The header and claims of a token, without its signature.
 JWT = "eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ2YXVsdCJ9"
+REVIEWER = "--serviceaccount=default:vault"
 
 
 class Site:
@@ -132,3 +135,29 @@ def test_many_unchanged_policies(site) -> None:
     started = time.monotonic()
     assert site.apply()["steps"] == []
     print(f"500 policies with nothing to change: {time.monotonic() - started:.2f} s")
+
+
+def test_only_the_bound_service_account_logs_in_from_kubernetes(site, tmp_path) -> None:
+    with api_server(tmp_path / "cluster") as cluster:
+
+        def token(account: str) -> str:
+            cluster.kubectl("create", "serviceaccount", account)
+            return cluster.kubectl("create", "token", account).stdout
+
+        cluster.kubectl("create", "clusterrolebinding", "vault", "--clusterrole=system:auth-delegator", REVIEWER)
+        config = {
+            "kubernetes_host": f"https://127.0.0.1:{cluster.port}",
+            "kubernetes_ca_cert": (cluster.directory / "ca.crt").read_text(),
+            "token_reviewer_jwt": token("vault"),
+        }
+        role = {"bound_service_account_names": ["shop"], "bound_service_account_namespaces": ["default"]}
+        roles = {"shop": {**role, "token_policies": ["shop"]}}
+        site.declared["vault_auth"] = {"kubernetes": {"type": "kubernetes", "config": config, "roles": roles}}
+        site.apply()
+        assert site.apply()["steps"] == []
+        pod = hvac.Client(site.vault.params["members"]["a"], verify=site.vault.params["ca"])
+        pod.auth.kubernetes.login("shop", token("shop"))
+        pod.secrets.kv.v2.create_or_update_secret("shop/pod", {"from": "kubernetes"})
+        assert site.admin.read("secret/data/shop/pod")["data"] == {"from": "kubernetes"}
+        with pytest.raises(hvac.exceptions.Forbidden, match="service account name not authorized"):
+            pod.auth.kubernetes.login("shop", token("other"))
