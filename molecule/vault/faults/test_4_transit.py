@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from datetime import UTC, datetime
 
 import pytest
 
@@ -32,7 +33,7 @@ def transit(vault: Vault) -> Iterator[dict[str, str]]:
     vault.lab.run(HOST, start, json.dumps(settings | ({} if vault.static else {"disable_mlock": True})))
     try:
         vault.lab.run(HOST, f"nft insert rule inet holdfast input tcp dport {PORT} accept")
-        vault.lab.run(HOST, f"curl -s --retry 9 --retry-connrefused --cacert {PKI}/ca.crt https://{address}")
+        eventually(lambda: vault.lab.run(HOST, f"ss -Hltn sport = :{PORT}"), 60, "the server listens")
         south = vault.client(HOST, port=PORT)
         initialized = south.sys.initialize(1, 1)
         south.sys.submit_unseal_keys(initialized["keys"])
@@ -62,5 +63,7 @@ def test_members_unseal_themselves_and_their_backup_opens(vault: Vault, transit:
     drills.back_up()
     drills.passes()
     vault.wipe()
-    vault.holdfast("restore", "vault", "--yes", "-e", json.dumps(sealed))
+    # The stores now have backups of two clusters, so the restore needs a time.
+    now = f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%SZ}"
+    vault.holdfast("restore", "vault", "--to", now, "--yes", "-e", json.dumps(sealed))
     assert read(vault.shop(), "shop/sealed") == {"by": "south"}

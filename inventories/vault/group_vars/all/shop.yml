@@ -2,7 +2,7 @@
 # An example application that gets its secrets, certificates and database users from Vault.
 site_secrets:
   vault: {shop: {rotation: dual}, controller: {rotation: dual}}
-  shop: {session_key: {}}
+  shop: {session_key: {rotation: dual}}
 
 vault_mounts:
   secret: {type: kv, config: {max_versions: 5}}
