@@ -32,7 +32,7 @@ def transit(vault: Vault) -> Iterator[dict[str, str]]:
     start = f"cat > /run/south.json; systemd-run --collect -u south {binary} server -config=/run/south.json"
     vault.lab.run(HOST, start, json.dumps(settings | ({} if vault.static else {"disable_mlock": True})))
     try:
-        vault.lab.run(HOST, f"nft insert rule inet holdfast input tcp dport {PORT} accept")
+        vault.lab.run(HOST, f"nft insert rule inet holdfast declared tcp dport {PORT} accept")
         eventually(lambda: vault.lab.run(HOST, f"ss -Hltn sport = :{PORT}"), 60, "the server listens")
         south = vault.client(HOST, port=PORT)
         initialized = south.sys.initialize(1, 1)
