@@ -12,8 +12,8 @@ scenarios:
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
   keycloak: {minutes: 28, command: mvn}
-  keycloak_upgrade: {minutes: 17, command: mvn}
-  kong: {minutes: 9, vendor: kong}
+  keycloak_upgrade: {minutes: 20, command: mvn}
+  kong: {minutes: 16, vendor: kong}
   kong_database: {minutes: 17, vendor: kong}
   kong_hybrid: {minutes: 9, vendor: kong}
   kong_sso: {minutes: 14, mirror: [oauth2-proxy], vendor: kong, command: mvn}
@@ -25,7 +25,7 @@ scenarios:
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
-  nginx: {minutes: 5}
+  nginx: {minutes: 8}
   object_store: {minutes: 17, mirror: [seaweedfs]}
   openbao: {vendor: openbao}
   operations: {minutes: 11, mirror: *full}
