@@ -58,10 +58,10 @@ class Vault:
         self.static = lab.site == "openbao"
         self.package = "openbao" if self.static else "vault"
 
-    def client(self, member: str, token: str = "", timeout: float = 30, port: int = 8200) -> hvac.Client:
+    def client(self, member: str, token: str = "", timeout: float = 30) -> hvac.Client:
         session = requests.Session()
         session.trust_env, session.verify = False, str(self.ca)
-        return hvac.Client(f"https://{self.lab.address(member)}:{port}", token, timeout=timeout, session=session)
+        return hvac.Client(f"https://{self.lab.address(member)}:8200", token, timeout=timeout, session=session)
 
     def active(self, members: tuple[str, ...] = MEMBERS) -> str:
         return next(name for name in members if self.client(name).sys.read_leader_status().get("is_self"))
