@@ -32,6 +32,7 @@ secrets:
   elasticsearch: {length: 40, rotation: alternate}        # for a user `elasticsearch`, if the site declares one
   etcd: {length: 32, rotation: alternate}
   loki: {length: 40, rotation: alternate}         # for a user `loki`, if the site declares one
+  registry: {length: 40, rotation: alternate}     # for a user `registry`, if the site declares one
 certificates:
   seaweedfs: {owner: seaweedfs, group: seaweedfs, usage: [server, client], names: [s3], ports: [s3]}
 login: {port: s3}
