@@ -37,6 +37,9 @@ kubernetes_node_mirror_url: ""
 # Registry configuration for containerd, as the contents of /etc/containerd/certs.d/<registry>/hosts.toml by registry.
 kubernetes_node_registries: {}
 
+# Registries whose images the nodes look for in the site's registry first, if the site has that service. An entry in `kubernetes_node_registries` wins.
+kubernetes_node_mirrored_registries: [docker.io, ghcr.io, quay.io, registry.k8s.io]
+
 # Host
 # ----
 # Minimum memory in MiB. Nothing is installed on a host with less. The default is kubeadm's minimum for a control plane node.

@@ -47,6 +47,12 @@ argument_specs:
         description: Registry configuration for containerd, as the contents of /etc/containerd/certs.d/<registry>/hosts.toml by registry.
         type: dict
         default: {}
+      kubernetes_node_mirrored_registries:
+        description: Registries whose images the nodes look for in the site's registry first, if the site has that service. An entry in
+          `kubernetes_node_registries` wins.
+        type: list
+        elements: str
+        default: [docker.io, ghcr.io, quay.io, registry.k8s.io]
       kubernetes_node_memory:
         description: Minimum memory in MiB. Nothing is installed on a host with less. The default is kubeadm's minimum for a control plane node.
         type: int

@@ -1,4 +1,12 @@
 ---
+- name: Validate the mirrored registries
+  ansible.builtin.assert:
+    that: __kubernetes_node_invalid | length == 0
+    fail_msg: "kubernetes_node_mirrored_registries ({{ __kubernetes_node_invalid | join(', ') }}): write only a registry's host name, such as quay.io"
+    quiet: true
+  vars:
+    __kubernetes_node_invalid: "{{ __kubernetes_node_mirrored | reject('match', '[a-z0-9][a-z0-9.-]*(:[0-9]+)?$') }}"
+
 - name: Install the packages
   holdfast.platform.packages:
     names: "{{ __kubernetes_node_packages + (__kubernetes_node_control_packages if __kubernetes_node_is_control else []) }}"
@@ -24,7 +32,7 @@
 - name: Apply the configuration
   holdfast.platform.bundle:
     name: kubernetes_node
-    files: "{{ __kubernetes_node_files | combine(__kubernetes_node_registry_files) }}"
+    files: "{{ __kubernetes_node_files | combine(__kubernetes_node_mirror_files, __kubernetes_node_registry_files) }}"
     directories: {/etc/kubernetes/manifests: {mode: "0700"}}      # without it, a worker's kubelet logs an error every second
     validate:
       - [/usr/sbin/haproxy, -c, -q, -f, /etc/haproxy/kubernetes.cfg]

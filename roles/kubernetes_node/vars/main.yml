@@ -66,6 +66,19 @@ __kubernetes_node_registry_files: >-
           | zip(kubernetes_node_registries | dict2items(value_name='content') | map('dict2items')
                 | map('rejectattr', 'key', 'equalto', 'key') | map('list') | map('items2dict'))) }}
 
+# The site's registry, and the URLs of its members. Those in this node's zone come first.
+__kubernetes_node_registry_members: "{{ lookup('holdfast.platform.hosts', 'registry') }}"
+__kubernetes_node_registry_port: "{{ lookup('holdfast.platform.port', 'registry', 'pull') }}"
+__kubernetes_node_site_registry: "registry.{{ site_domain | default('internal') }}:{{ __kubernetes_node_registry_port }}"
+__kubernetes_node_mirrors: >-
+  {{ (__kubernetes_node_registry_members | selectattr('zone', 'equalto', __kubernetes_node_self.zone)
+      + __kubernetes_node_registry_members | rejectattr('zone', 'equalto', __kubernetes_node_self.zone))
+     | holdfast.platform.endpoints(__kubernetes_node_registry_port) }}
+__kubernetes_node_mirrored: "{{ kubernetes_node_mirrored_registries | holdfast.platform.listed }}"
+__kubernetes_node_mirror_files: >-
+  {{ dict(([__kubernetes_node_site_registry] + __kubernetes_node_mirrored) | map('regex_replace', '^(.*)$', '/etc/containerd/certs.d/\1/hosts.toml')
+          | product([{'template': '_hosts.toml.j2'}])) if __kubernetes_node_registry_members else {} }}
+
 # The effective kubelet configuration.
 __kubernetes_node_kubelet: >-
   {{ {'apiVersion': 'kubelet.config.k8s.io/v1beta1', 'kind': 'KubeletConfiguration'}
