@@ -113,7 +113,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._host.run import Failed
 from ..module_utils._kubernetes import applyset, kubeadm
-from ..module_utils._kubernetes.apply import Apply, Outcome
+from ..module_utils._kubernetes.apply import Apply, Outcome, wait_until_ready
 from ..module_utils._kubernetes.client import ARGUMENTS, Client, connect
 
 _VERSION = "$(KUBERNETES_VERSION)"
@@ -150,10 +150,10 @@ def main() -> None:
             unchanged = [
                 manifest for manifest in applyset.parse(objects) if str(applyset.key(manifest)) not in changing
             ]
-            waiting = apply.wait(unchanged, 0)
+            waiting = wait_until_ready(client, unchanged, 0)
             module.exit_json(msg=_drift_summary(outcome, waiting), **_result(outcome), waiting=waiting, **invocation)
         if params["wait"]:
-            reasons = apply.wait(objects, params["wait"])
+            reasons = wait_until_ready(client, objects, params["wait"])
             if reasons:
                 message = f"not ready after {params['wait']} s: {'; '.join(reasons)}. Rerun to continue."
                 module.fail_json(message, **_result(outcome), **invocation)

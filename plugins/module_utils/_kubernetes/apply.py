@@ -38,7 +38,7 @@ class Outcome:
 
 
 @dataclass(frozen=True)
-class _Change:
+class Change:
     """An object to apply. resource is None if its kind is not served yet because its CRD is part of the set."""
 
     manifest: Object
@@ -48,6 +48,7 @@ class _Change:
 
     @property
     def needed(self) -> bool:
+        """Whether the object is missing or differs."""
         if self.before is None or self.after is None:
             return True
         return applyset.without_server_fields(self.before) != applyset.without_server_fields(self.after)
@@ -157,15 +158,15 @@ class Apply:
                 return resource
         return None
 
-    def _dry_run(self, manifests: Sequence[Object], members: Mapping[Key, Object]) -> list[_Change]:
+    def _dry_run(self, manifests: Sequence[Object], members: Mapping[Key, Object]) -> list[Change]:
         """Dry-run each manifest. Raises Failed listing every object that the API rejects or another set owns."""
         namespaces = {applyset.key(obj) for obj in manifests if obj["kind"] == "Namespace"}
         problems: list[str] = []
 
-        def attempt(manifest: Object) -> _Change | None:
+        def attempt(manifest: Object) -> Change | None:
             key, resource = applyset.key(manifest), self.client.resource(manifest["apiVersion"], manifest["kind"])
             if resource is None:
-                return _Change(manifest, None, None, None)
+                return Change(manifest, None, None, None)
             path = resource.path(key.namespace, key.name)
             # Compare in the declared API version: other versions may represent the same object differently.
             live = members.get(key)
@@ -179,10 +180,10 @@ class Apply:
             except ApiError as error:
                 namespace_key = Key("", "Namespace", "", key.namespace)
                 if error.status == HTTPStatus.NOT_FOUND and key.namespace and namespace_key in namespaces:
-                    return _Change(manifest, resource, None, None)
+                    return Change(manifest, resource, None, None)
                 problems.append(f"{key}: {error}")
                 return None
-            return _Change(manifest, resource, live, after)
+            return Change(manifest, resource, live, after)
 
         changes = kube.map_concurrently(attempt, manifests)
         if problems:
@@ -195,7 +196,7 @@ class Apply:
             query["dryRun"] = "All"
         return self.client.request("PATCH", path, manifest, kube.APPLY, **query)
 
-    def _apply_changes(self, changes: Sequence[_Change]) -> None:
+    def _apply_changes(self, changes: Sequence[Change]) -> None:
         needed = {applyset.key(change.manifest): change for change in changes if change.needed}
 
         def apply_one(manifest: Object) -> str:
@@ -216,7 +217,7 @@ class Apply:
             if problems := sorted(filter(None, kube.map_concurrently(apply_one, wave))):
                 raise Failed("; ".join(problems))
             definitions = [obj for obj in wave if obj["kind"] == "CustomResourceDefinition"]
-            if reasons := self.wait(definitions, 60):
+            if reasons := wait_until_ready(self.client, definitions, 60):
                 raise Failed("; ".join(reasons))
 
     def _prune(self, left_over: Iterable[Object]) -> None:
@@ -231,38 +232,40 @@ class Apply:
             except ApiError as error:
                 raise Failed(f"{key}: cannot be deleted: {error}") from error
 
-    def wait(self, manifests: Sequence[object], seconds: float) -> list[str]:
-        """Wait until objects are ready. On timeout, return one reason for each object that is not."""
-        pending = [manifest for manifest in applyset.parse(manifests) if applyset.has_readiness_check(manifest)]
 
-        def poll() -> list[str]:
-            reasons = kube.map_concurrently(self._unready_reason, pending)
-            return [reason for reason in reasons if reason]
+def wait_until_ready(client: Client, manifests: Sequence[object], seconds: float) -> list[str]:
+    """Wait until objects are ready. On timeout, return one reason for each object that is not."""
+    pending = [manifest for manifest in applyset.parse(manifests) if applyset.has_readiness_check(manifest)]
 
-        return until(poll, seconds, pause=1) if pending else []
+    def poll() -> list[str]:
+        reasons = kube.map_concurrently(lambda manifest: _unready_reason(client, manifest), pending)
+        return [reason for reason in reasons if reason]
 
-    def _unready_reason(self, manifest: Object) -> str:
-        key, resource = applyset.key(manifest), self.client.resource(manifest["apiVersion"], manifest["kind"])
-        live = self.client.get(resource.path(key.namespace, key.name)) if resource else None
-        if live is None:
-            return f"{key}: not found"
-        reason = applyset.unready_reason(live)
-        if reason and key.kind == "DaemonSet":
-            reason = applyset.unready_reason(live, applyset.count_unready_nodes(self.client.items("/api/v1/nodes")))
-        if not reason:
-            return ""
-        labels = ((live.get("spec") or {}).get("selector") or {}).get("matchLabels") if key.namespace else None
-        pod_details = ""
-        if labels:
-            selector = ",".join(f"{name}={value}" for name, value in labels.items())
-            pod_details = applyset.pod_problems(
-                self.client.items(f"/api/v1/namespaces/{key.namespace}/pods", labelSelector=selector)
-            )
-        return f"{key}: {reason}" + (f" ({pod_details})" if pod_details else "")
+    return until(poll, seconds, pause=1) if pending else []
+
+
+def _unready_reason(client: Client, manifest: Object) -> str:
+    key, resource = applyset.key(manifest), client.resource(manifest["apiVersion"], manifest["kind"])
+    live = client.get(resource.path(key.namespace, key.name)) if resource else None
+    if live is None:
+        return f"{key}: not found"
+    reason = applyset.unready_reason(live)
+    if reason and key.kind == "DaemonSet":
+        reason = applyset.unready_reason(live, applyset.count_unready_nodes(client.items("/api/v1/nodes")))
+    if not reason:
+        return ""
+    labels = ((live.get("spec") or {}).get("selector") or {}).get("matchLabels") if key.namespace else None
+    pod_details = ""
+    if labels:
+        selector = ",".join(f"{name}={value}" for name, value in labels.items())
+        pod_details = applyset.pod_problems(
+            client.items(f"/api/v1/namespaces/{key.namespace}/pods", labelSelector=selector)
+        )
+    return f"{key}: {reason}" + (f" ({pod_details})" if pod_details else "")
 
 
 def _build_outcome(
-    changes: Iterable[_Change], to_prune: Iterable[Object], lost: Iterable[Key], kept: Iterable[str]
+    changes: Iterable[Change], to_prune: Iterable[Object], lost: Iterable[Key], kept: Iterable[str]
 ) -> Outcome:
     outcome = Outcome(kept=list(kept))
     for change in changes:

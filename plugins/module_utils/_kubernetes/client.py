@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import json
+import re
 import tempfile
 import threading
 import time
@@ -87,6 +88,12 @@ class Resource:
         if self.namespaced and namespace:
             parts += ["namespaces", namespace]
         return "/".join([*parts, self.plural, *([urllib.parse.quote(name, safe="")] if name else [])])
+
+
+def to_yaml(value: object) -> str:
+    """Return JSON that means the same as YAML, which has no surrogate pairs, and folds or rejects some characters."""
+    text = json.dumps(value, ensure_ascii=False)
+    return re.sub("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]", lambda found: f"\\u{ord(found[0]):04x}", text)
 
 
 def _root(api_version: str) -> str:
@@ -200,7 +207,7 @@ class Client:
         return self._send_with_retry("GET", path, None, JSON).decode()
 
     def _send_with_retry(self, method: str, url: str, body: object | None, content_type: str) -> bytes:
-        data = None if body is None else json.dumps(body).encode()
+        data = None if body is None else to_yaml(body).encode()
         deadline, pause, ready = time.monotonic() + self.retry_for, 0.2, False
 
         def timed_out() -> bool:

@@ -21,7 +21,11 @@ import yaml
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
 from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes import client as kube
-from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import Apply, Outcome
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import (
+    Apply,
+    Outcome,
+    wait_until_ready,
+)
 from tests.integration.conftest import BIN_DIRECTORY, ROOT
 from tests.integration.kubernetes.conftest import Cluster
 from tests.waiting import eventually
@@ -272,19 +276,16 @@ def test_apply_survives_an_api_server_crash(cluster: Cluster, run: Run) -> None:
     assert not run(*objects).changed
 
 
-def test_wait_reports_a_deployment_until_it_is_ready(
-    cluster: Cluster, client: kube.Client, run: Run, name: str
-) -> None:
+def test_wait_reports_a_deployment_until_it_is_ready(cluster: Cluster, client: kube.Client, run: Run) -> None:
     """No controller runs here, so nothing becomes ready by itself."""
     objects = [deployment("waits", "default"), config("nothing-to-wait-for", "default")]
     run(*objects)
-    apply = Apply(client, name, "kube-system")
-    (reason,) = apply.wait(objects, 0)
+    (reason,) = wait_until_ready(client, objects, 0)
     assert reason == "Deployment.apps default/waits: its controller has not observed the latest generation yet"
     ready = {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1}
     patch = json.dumps({"status": ready})
     cluster.kubectl("patch", "deployment", "waits", "--subresource=status", "--type=merge", "-p", patch)
-    assert apply.wait(objects, 0) == []
+    assert wait_until_ready(client, objects, 0) == []
 
 
 def test_deployments_wait_for_ready_nodes_but_daemonsets_do_not(cluster: Cluster, run: Run) -> None:
