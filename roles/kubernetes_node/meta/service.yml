@@ -3,7 +3,7 @@
 title: Kubernetes nodes
 tier: app
 kind: stateless
-after: [base, registry]
+after: [base]
 ports:
   kubelet: {number: 10250}
   vxlan: {number: 8472, protocol: udp}

@@ -66,9 +66,9 @@ __kubernetes_node_registry_files: >-
           | zip(kubernetes_node_registries | dict2items(value_name='content') | map('dict2items')
                 | map('rejectattr', 'key', 'equalto', 'key') | map('list') | map('items2dict'))) }}
 
-# The site's registry, and the URLs of its members. Those in this node's zone come first.
-__kubernetes_node_registry_members: "{{ lookup('holdfast.platform.hosts', 'registry') }}"
-__kubernetes_node_registry_port: "{{ lookup('holdfast.platform.port', 'registry', 'pull') }}"
+# The site's registry, and the URLs of its members. Those in this node's zone come first. A site's own service of that name may lack the port.
+__kubernetes_node_registry_members: "{{ lookup('holdfast.platform.hosts', 'registry') if __kubernetes_node_registry_port else [] }}"
+__kubernetes_node_registry_port: "{{ lookup('holdfast.platform.port', 'registry', 'pull', errors='ignore') }}"
 __kubernetes_node_site_registry: "registry.{{ site_domain | default('internal') }}:{{ __kubernetes_node_registry_port }}"
 __kubernetes_node_mirrors: >-
   {{ (__kubernetes_node_registry_members | selectattr('zone', 'equalto', __kubernetes_node_self.zone)
