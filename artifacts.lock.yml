@@ -348,3 +348,12 @@ artifacts:
         github.com/seaweedfs/seaweedfs: v0.0.0-20261109003541-7506e5f91cd6
       replace:
         github.com/tyler-smith/go-bip39: github.com/cosmos/go-bip39@v1.0.0
+
+  # Labs take the same version from conda-forge (tests/lab/kubernetes_apps.py).
+  helm:
+    version: 4.2.0
+    install: [helm]
+    release:
+      url: https://get.helm.sh/helm-v{version}-linux-{architecture}.tar.gz
+      checksum: https://get.helm.sh/helm-v{version}-linux-{architecture}.tar.gz.sha256sum
+      member: linux-{architecture}/{program}

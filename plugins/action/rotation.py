@@ -80,9 +80,14 @@ class ActionModule(SecretsAction):
         if host not in self.variables["hostvars"]:
             raise SecretsError(f"{host}: is not in this inventory, which is needed to determine the secrets it had")
         lost = self.variables["hostvars"][host]
-        site = Inventory(self.variables, self._templar).groups_with_hosts()
-        services = catalogue.load(check=False).host_services(lost["group_names"], site)
-        used = lost.get("credentials_files") or []
+        inventory, known = Inventory(self.variables, self._templar), catalogue.load(check=False)
+        services = known.host_services(lost["group_names"], inventory.groups_with_hosts())
+        used = []
+        for name, delivery in ((one.name, one.delivers) for one in known.services.values() if one.delivers):
+            if not delivery.to:
+                used += lost.get(delivery.variable) or []
+            elif delivery.to in lost["group_names"]:
+                used += inventory.setting_of(name, delivery.variable, [])
         exposed = exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
         # A service replaces the keys that it issued when its other secrets are rotated.
         issued = {path for path, secret in held.items() if secret.policy and secret.policy.kind == "issued"}

@@ -5,38 +5,25 @@
 
 from __future__ import annotations
 
-import platform
 import sys
 from pathlib import Path
-from typing import Any
 
-from ansible_collections.holdfast.platform.plugins.module_utils._artifact import elf
-from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import archives, lock, mirror
-from tests.lab import machine
-from tests.lab.site import MIRROR
+from tests.lab import downloads, machine
 
 ARCHIVE = "keycloak.tar.gz"
 
 
 def ensure(version: str = "") -> Path:
     """Return the archive of a version, by default the lock file's, and fetch it if necessary. Raises LabError."""
-    (artifact,) = lock.load(chosen=lambda name, _variable: version if name == "keycloak" else "").select(["keycloak"])
-    target = mirror.Mirror(MIRROR, elf.host_architecture(platform.machine()), "release", report=lambda _message: None)
 
-    def fetch(staging: Path) -> dict[str, Any]:
+    def fetch(wanted: str, file: Path) -> None:
         machine.require({"mvn": "maven"})
-        machine.log_progress(f"fetching Keycloak {artifact.version} (once per machine)")
-        coordinates = f"org.keycloak:keycloak-quarkus-dist:{artifact.version}:tar.gz"
-        machine.run(
-            ["mvn", "-q", "-B", "-C", "dependency:copy", f"-Dartifact={coordinates}", f"-DoutputDirectory={staging}"]
-        )
-        next(staging.glob("*.tar.gz")).rename(staging / ARCHIVE)
-        return {"programs": {ARCHIVE: archives.sha256(staging / ARCHIVE)}, "built": None}
+        machine.log_progress(f"fetching Keycloak {wanted} (once per machine)")
+        artifact = f"-Dartifact=org.keycloak:keycloak-quarkus-dist:{wanted}:tar.gz"
+        machine.run(["mvn", "-q", "-B", "-C", "dependency:copy", artifact, f"-DoutputDirectory={file.parent}"])
+        next(file.parent.glob("*.tar.gz")).rename(file)
 
-    MIRROR.mkdir(parents=True, exist_ok=True)
-    target.create_once(target.directory_for(artifact, "build"), fetch)
-    target.fill([artifact])
-    return target.directory_for(artifact, "build") / ARCHIVE
+    return downloads.provide("keycloak", fetch, version)
 
 
 if __name__ == "__main__":

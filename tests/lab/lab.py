@@ -26,7 +26,21 @@ import docker
 from docker.models.containers import Container
 from docker.models.networks import Network
 
-from . import bucket, distros, elasticsearch, engine, hosts, image, keycloak, machine, network, packages, vault, vendor
+from . import (
+    bucket,
+    distros,
+    elasticsearch,
+    engine,
+    hosts,
+    image,
+    keycloak,
+    kubernetes_apps,
+    machine,
+    network,
+    packages,
+    vault,
+    vendor,
+)
 from . import site as sites
 from .cli import DEFAULT
 from .machine import LabError, log_progress
@@ -127,6 +141,8 @@ class Lab:
             elasticsearch.ensure()
         if "keycloak" in declared.services:
             keycloak.ensure()
+        if "kubernetes_apps" in declared.services:
+            kubernetes_apps.ensure()
         if site == "openbao":  # its service is `vault`, with the vendor's package
             vendor.ensure(site)
         elif "vault" in declared.services:

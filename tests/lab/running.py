@@ -171,7 +171,7 @@ class RunningLab:
                     time.sleep(0.05)
                 time.sleep(after)
             finally:
-                for pid in _process_tree(run.pid):
+                for pid in process_tree(run.pid):
                     with suppress(ProcessLookupError):
                         os.kill(pid, signal.SIGKILL)
                 run.wait()
@@ -190,7 +190,7 @@ class RunningLab:
             time.sleep(0.5)
 
 
-def _process_tree(pid: int) -> list[int]:
+def process_tree(pid: int) -> list[int]:
     """Return a process and all its descendants.
 
     Ansible's workers run in their own sessions, so the process group contains only the parent. An orphaned worker
@@ -200,7 +200,7 @@ def _process_tree(pid: int) -> list[int]:
         children = Path(f"/proc/{pid}/task/{pid}/children").read_text(encoding="ascii").split()
     except OSError:
         return [pid]
-    return [pid, *(member for child in children for member in _process_tree(int(child)))]
+    return [pid, *(member for child in children for member in process_tree(int(child)))]
 
 
 def running(name: str = "") -> RunningLab:

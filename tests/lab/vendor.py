@@ -19,12 +19,14 @@ from tests.lab.site import MIRROR
 PACKAGES = MIRROR / "vendor"
 #: Services whose packages come from this repository.
 SERVICES = ("kong", "loki")
+#: What is needed instead of a package: the add-ons' charts, and the Gateway API's CRDs.
+_FILES = {"charts": ["charts/traefik-*.tgz", "charts/local-path-provisioner-*.tgz", "../manifests/*.yaml"]}
 
 
 def unavailable_reason(service: str) -> str:
     """Return why a lab cannot run a service, or an empty string if it can."""
-    found = any(PACKAGES.glob(f"{service}_*.deb"))
-    return "" if found else f"not available from any registry, and there is no {service}_*.deb in {PACKAGES}"
+    missing = [name for name in _FILES.get(service, [f"{service}_*.deb"]) if not any(PACKAGES.glob(name))]
+    return f"not available from any registry, and there is no {' or '.join(missing)} in {PACKAGES}" if missing else ""
 
 
 def ensure(service: str) -> Path:

@@ -12,7 +12,8 @@ from typing import Any
 def targets(wanted: Mapping[str, Sequence[str]], active: Iterable[Mapping[str, Any]]) -> list[str]:
     """Report scrape targets that are missing or down.
 
-    wanted: the expected hosts by job. active: `activeTargets` of /api/v1/targets; other jobs are checked too.
+    wanted: the expected hosts by job. active: `activeTargets` of /api/v1/targets; other jobs are checked too,
+    except those of pods, which come and go.
     """
     by_job_and_host = {}
     for target in active:
@@ -25,7 +26,7 @@ def targets(wanted: Mapping[str, Sequence[str]], active: Iterable[Mapping[str, A
         if (job, host) not in by_job_and_host
     ]
     for (job, host), target in sorted(by_job_and_host.items()):
-        if target["health"] != "up":
+        if target["health"] != "up" and not job.endswith("/pods"):
             reason = target.get("lastError") or "not scraped yet"
             problems.append(f"{job} on {host} is not returning metrics: {reason}")
     return problems

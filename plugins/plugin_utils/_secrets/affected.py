@@ -12,9 +12,6 @@ from .._services import backup
 from .._services.catalogue import Service
 from .model import split_path
 
-#: This role's files can contain any secret.
-_CREDENTIALS_ROLE = "credentials"
-
 
 def affected_services(
     secrets: Iterable[str], services: Mapping[str, Service], *, certificates: bool = False
@@ -23,13 +20,13 @@ def affected_services(
 
     certificates: certificates that are due are renewed too. A part of the site CA affects all services, and a backup
     store key affects both ends of the connection. Any other secret affects its owner, the service that accepts it as a
-    user's password, and the services that read it.
+    user's password, and the services that read it or deliver secrets to applications.
     """
     affected: set[str] = set()
     for path in secrets:
         owner, name = split_path(path)
-        affected |= {owner, _CREDENTIALS_ROLE}
-        affected |= {service.name for service in services.values() if path in service.reads}
+        affected.add(owner)
+        affected |= {service.name for service in services.values() if path in service.reads or service.delivers}
         affected |= {
             use.of
             for service in services.values()

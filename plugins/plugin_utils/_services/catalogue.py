@@ -203,6 +203,18 @@ class Connect:
 
 
 @dataclass(frozen=True)
+class Delivery:
+    """How a service hands secrets to applications.
+
+    variable: lists the entries, each with a `secret`. to: the service whose hosts can read all of them; by default,
+    each host has its own entries.
+    """
+
+    variable: str
+    to: str = ""
+
+
+@dataclass(frozen=True)
 class Accounts:
     """How declared users become accounts on a service.
 
@@ -285,6 +297,7 @@ class Service:
     connect: Connect | None = None
     standby: Standby | None = None
     stored_in: str = ""
+    delivers: Delivery | None = None
 
     @property
     def has_own_restore(self) -> bool:
@@ -607,6 +620,7 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         login=Endpoint(**document["login"]) if "login" in document else None,
         hooks=document.get("hooks", ""),
         stored_in=document.get("stored_in", ""),
+        delivers=Delivery(**document["delivers"]) if "delivers" in document else None,
         backup=backup(document["backup"]) if "backup" in document else None,
         uses=tuple(Use(name, other, **_with_tuples(spec)) for other, spec in sorted(document.get("uses", {}).items())),
         connects={other: listed(ports) for other, ports in document.get("connects", {}).items()},

@@ -61,6 +61,9 @@ kubernetes_content_dns_domain: cluster.local
 # Upstream DNS servers for names outside the cluster, as addresses or as a file such as the node's resolv.conf.
 kubernetes_content_dns_forward: [/etc/resolv.conf]
 
+# Names of the site's services that pods can resolve, each with `name` and `address`. Defaults to all of them at sites with kubernetes_apps.
+kubernetes_content_dns_names: "{{ lookup('holdfast.platform.catalog', 'names') if lookup('holdfast.platform.hosts', 'kubernetes_apps') else [] }}"
+
 # Seconds to cache DNS responses for names outside the cluster.
 kubernetes_content_dns_cache: 30
 

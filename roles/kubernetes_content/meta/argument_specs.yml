@@ -89,6 +89,10 @@ argument_specs:
         elements: str
         default:
           - /etc/resolv.conf
+      kubernetes_content_dns_names:
+        description: Names of the site's services that pods can resolve, each with `name` and `address`. Defaults to all of them at sites with kubernetes_apps.
+        type: list
+        elements: dict
       kubernetes_content_dns_cache:
         description: Seconds to cache DNS responses for names outside the cluster.
         type: int

@@ -12,7 +12,7 @@ groups:
 
       # HostDown covers hosts that are down.
       - alert: MemberDown
-        expr: up{job!~"node_exporter|probe"} == 0 unless on (host) up{job="node_exporter"} == 0
+        expr: up{job!~"node_exporter|probe|.*/pods"} == 0 unless on (host) up{job="node_exporter"} == 0
         for: 2m
         labels: {severity: critical, service: '{{ reReplaceAll "/.*" "" $labels.job }}'}
         annotations:
@@ -50,7 +50,7 @@ groups:
 
       # Also fires when the members' hosts are down, which suppresses MemberDown.
       - alert: ServiceDown
-        expr: max by (job) (up{job!~"node_exporter|probe|collector"}) == 0 and count by (job) (up{host!=""}) > 1
+        expr: max by (job) (up{job!~"node_exporter|probe|collector|.*/pods"}) == 0 and count by (job) (up{host!=""}) > 1
         for: 2m
         labels: {severity: critical, service: '{{ reReplaceAll "/.*" "" $labels.job }}'}
         annotations:

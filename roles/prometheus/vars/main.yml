@@ -44,6 +44,11 @@ __prometheus_alertmanagers: >-
 __prometheus_alertmanager_user: "{{ lookup('holdfast.platform.user', 'alertmanager/web', 'admin') if __prometheus_alertmanagers else '' }}"
 __prometheus_alertmanager_password: "{{ lookup('holdfast.platform.secret', 'alertmanager/web') if __prometheus_alertmanagers else '' }}"
 
+# The API servers through which pods are scraped, this zone's first.
+__prometheus_api_servers: >-
+  {{ lookup('holdfast.platform.hosts', 'kubernetes') | holdfast.platform.spread(__prometheus_self.zone)
+  if lookup('holdfast.platform.hosts', 'kubernetes_apps') else [] }}
+
 # Members that are probed from another zone, and their probers.
 __prometheus_probes: "{{ lookup('holdfast.platform.catalog', 'probes') }}"
 
