@@ -12,6 +12,8 @@ import pytest
 from kubernetes import client
 
 from ansible_collections.holdfast.platform.plugins.module_utils._host.run import Failed
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.apply import Apply
+from ansible_collections.holdfast.platform.plugins.module_utils._kubernetes.client import connect
 from tests.integration.helm.conftest import Site, definition, deployment
 
 AWKWARD = 'naïve 😀 {{ .Release.Name }} \u2028 \x85 "quoted"\n---\n# not a comment'
@@ -171,3 +173,11 @@ def test_values_stay_text(site: Site) -> None:
     site.run(web=site.web({"text": "ok", "awkward": AWKWARD}))
     assert json.loads(site.helm("get", "values", "web", "-o", "json"))["awkward"] == AWKWARD
     assert site.actions(web=site.web({"text": "ok", "awkward": AWKWARD})) == {}
+
+
+def test_the_api_client_keeps_any_text(site: Site) -> None:
+    """An apply is parsed as YAML, where JSON's surrogate pairs are invalid."""
+    manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": site.namespace, "namespace": "default"}}
+    api = connect(site.cluster.kubeconfig)
+    Apply(api, f"{site.namespace}-set", "default").run([manifest | {"data": {"text": AWKWARD}}], check=False)
+    assert site.core.read_namespaced_config_map(site.namespace, "default").data == {"text": AWKWARD}

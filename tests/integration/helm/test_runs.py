@@ -10,6 +10,7 @@ import json
 import os
 import signal
 import subprocess
+import time
 from typing import Any
 
 import pytest
@@ -91,3 +92,22 @@ def test_somebody_elses_unfinished_upgrade_is_not_touched(site: Site) -> None:
             site.run(web=site.web())
     finally:
         kill(theirs)
+
+
+@pytest.mark.full
+def test_thirty_unchanged_releases_get_no_revision(site: Site) -> None:
+    """Also measures the run for docs/benchmarks.md."""
+
+    def release(name: str) -> dict[str, Any]:
+        metadata = {"metadata": {"name": name}}
+        service = {"apiVersion": "v1", "kind": "Service", **metadata, "spec": {"ports": [{"port": 80}]}}
+        others = [{"apiVersion": "v1", "kind": kind, **metadata} for kind in ("Secret", "ServiceAccount")]
+        return site.web({"more": [deployment() | metadata, service, *others]}, wait=False)
+
+    releases = {f"web{number}": release(f"web{number}") for number in range(30)}
+    assert len(site.actions(**releases)) == 30
+    started = time.monotonic()
+    output = site.play([site.task(**releases)]).communicate()[0]
+    print(f"30 releases of 5 objects, unchanged: {time.monotonic() - started:.1f} s for ansible-playbook")
+    assert "ok=1    changed=0" in output
+    assert [name for name in releases if site.history(name) != ["deployed"]] == []

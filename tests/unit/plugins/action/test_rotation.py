@@ -189,6 +189,19 @@ def test_secrets_of_a_lost_host_are_rotated_or_reported_as_manual(site: Site) ->
     assert "db2: is not in this inventory" in site.run({"state": "started", "lost": "db2"})[1]
 
 
+@pytest.mark.parametrize(("group", "exposed"), [("kubernetes_node", True), ("others", False)])
+def test_a_lost_node_exposes_the_credentials_of_all_namespaces(site: Site, group: str, exposed: bool) -> None:
+    with site.store.transaction("pki") as stored:
+        fill_authority(stored, "north", datetime.now(UTC))
+    inventory = yaml.safe_load((site.directory / "hosts.yml").read_text())
+    del inventory["all"]["vars"]["credentials_files"]
+    control = {"ansible_connection": "local", "kubernetes_apps_credentials": [{"secret": "shop/app"}]}
+    inventory["all"]["children"] = {group: {"hosts": {"db1": {}}}, "kubernetes_apps": {"hosts": {"z-control": control}}}
+    (site.directory / "hosts.yml").write_text(yaml.safe_dump(inventory))
+    results, output = site.run({"state": "started", "lost": "db1"})
+    assert ("shop/app" in [line["secret"] for line in results[0]["result"]["rotations"]]) is exposed, output
+
+
 def test_interrupted_rotation_is_resumed_by_the_next_run(site: Site) -> None:
     site.run(BEGIN, *phase("added"), phase("verified")[0])
     started = site.secret

@@ -1,0 +1,87 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Changes and faults while customers order. The zone loss comes last, because the zone stays down."""
+
+from __future__ import annotations
+
+import base64
+import time
+
+from molecule.kubernetes_apps.conftest import Shop
+from tests.operating import Holdfast
+from tests.runs import assert_succeeded, assert_unchanged
+from tests.waiting import eventually
+
+
+def test_a_rotation_fails_no_request(shop: Shop) -> None:
+    def user() -> str:
+        return base64.b64decode(shop.core.read_namespaced_secret("database", "shop").data["username"]).decode()
+
+    old_user, old_pods = user(), {pod.metadata.name for pod in shop.pods()}
+    with shop.load("POST") as load:
+        Holdfast(shop.lab)("rotate", "postgresql/shop_app")
+        time.sleep(3)  # with the old password revoked
+    print(f"rotation: {load}")
+    assert load.failures == []
+    assert {old_user, user()} == {"shop_app_a", "shop_app_b"}
+    assert old_pods.isdisjoint(pod.metadata.name for pod in shop.pods())
+    eventually(lambda: set(load.responses) <= shop.orders(), 30, "all orders are stored")
+    assert_unchanged(shop.deploy("kubernetes_apps"))
+
+
+def test_an_upgrade_to_a_missing_image_is_explained_and_rolled_back(shop: Shop) -> None:
+    pods = {pod.metadata.name for pod in shop.pods()}
+    with shop.load("POST") as load:
+        run = shop.deploy("kubernetes_apps", shop_tag="missing", shop_timeout="25s")
+    output = " ".join(run.stdout.split())
+    assert run.returncode
+    assert "kubernetes_apps_releases.shop" in output
+    assert "lab/python:missing" in output
+    assert "rolled back to revision" in output
+    assert load.responses
+    assert load.failures == []
+    assert {pod.metadata.name for pod in shop.pods()} == pods
+    Holdfast(shop.lab)("verify", "kubernetes_apps")
+
+
+def test_the_gateway_serves_a_renewed_certificate_without_a_restart(shop: Shop) -> None:
+    def serial() -> str:
+        with shop.connect("application-a1", 30443, "gateway.apps.internal") as connection:
+            return str(connection.getpeercert()["serialNumber"])
+
+    def containers() -> set[str]:
+        return {pod.status.container_statuses[0].container_id for pod in shop.pods("traefik")}
+
+    old, running = serial(), containers()
+    shop.lab.run("application-a1", "rm /etc/holdfast/pki/kubernetes_gateway/gateway.crt")
+    assert_succeeded(shop.deploy("kubernetes_gateway"))
+    eventually(lambda: serial() != old, 30, "the new certificate is served")
+    assert containers() == running
+
+
+def test_requests_fail_for_at_most_ten_seconds_after_a_zone_loss(shop: Shop) -> None:
+    with shop.load("GET") as load:
+        time.sleep(3)
+        killed = time.monotonic()
+        shop.lab.stop("application-a1")
+        shop.lab.stop("data-a1")
+
+        def is_marked_unreachable() -> bool:
+            conditions = shop.core.read_node("application-a1").status.conditions
+            return any(one.type == "Ready" and one.status == "Unknown" for one in conditions)
+
+        eventually(is_marked_unreachable, 120, "the cluster has noticed the loss")
+        time.sleep(5)
+    window = max((started - killed for started, _ in load.failures), default=0)
+    print(f"zone loss: {load}, the last of them started {window:.1f} s after the loss")
+    assert load.responses
+    assert window <= 10
+
+    def is_stored() -> bool:
+        try:
+            return bool(shop.request("POST"))
+        except OSError:
+            return False
+
+    eventually(is_stored, 90, "orders are stored again")

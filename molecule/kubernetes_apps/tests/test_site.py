@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The cluster is part of the site."""
+
+from __future__ import annotations
+
+import json
+import shlex
+
+from molecule.kubernetes_apps.conftest import Shop
+from tests.waiting import eventually
+
+
+def test_an_order_through_the_edge_is_stored_in_postgresql(shop: Shop) -> None:
+    number = shop.request("POST")
+    eventually(lambda: number in shop.orders(), 30, "the order is replicated")
+
+
+def test_the_edge_reaches_the_pod_of_each_zone(shop: Shop) -> None:
+    assert sorted(pod.spec.node_name for pod in shop.pods()) == ["application-a1", "application-b1"]
+    assert {shop.request() for _ in range(20)} == {pod.metadata.name for pod in shop.pods()}
+
+
+def test_the_namespace_reaches_only_the_ports_of_its_service(shop: Shop) -> None:
+    pod = shop.pods()[0]
+    process = f"$(grep -l {pod.metadata.uid.replace('-', '_')} /proc/[0-9]*/cgroup | head -1 | cut -d/ -f3)"
+
+    def connects(port: int, *, from_pod: bool) -> bool:
+        script = f"import socket; socket.create_connection(('{shop.lab.address('data-c1')}', {port}), 3); print('open')"
+        command = f"{f'nsenter -t {process} -n ' if from_pod else ''}python3 -c {shlex.quote(script)}"
+        return "open" in shop.lab.run(pod.spec.node_name, command, check=False)
+
+    assert connects(5000, from_pod=True)
+    assert connects(6432, from_pod=False)
+    assert not connects(6432, from_pod=True)
+
+
+def test_prometheus_scrapes_the_pods(shop: Shop) -> None:
+    def scraped(metric: str) -> set[str]:
+        options = "-o json --http.config.file=/etc/holdfast/prometheus/client.yml"
+        series = shop.lab.run(
+            "edge-c1", f"promtool query instant {options} https://{shop.lab.address('edge-c1')}:9090 {metric}"
+        )
+        return {one["metric"]["pod"] for one in json.loads(series)}
+
+    for metric, namespace in {"shop_orders_total": "shop", "traefik_config_reloads_total": "traefik"}.items():
+        expected = {pod.metadata.name for pod in shop.pods(namespace)}
+        assert len(expected) == 2
+        eventually(lambda metric=metric, expected=expected: scraped(metric) >= expected, 90, f"{metric} is scraped")
+
+
+def test_a_claim_gets_a_volume_on_demand(shop: Shop) -> None:
+    claim = {
+        "storageClassName": "local-path",
+        "accessModes": ["ReadWriteOnce"],
+        "resources": {"requests": {"storage": "1Mi"}},
+    }
+    container = {
+        "name": "writer",
+        "image": shop.pods()[0].spec.containers[0].image,
+        "command": ["sh", "-c", "echo written > /data/file"],
+        "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+    }
+    volume = {"name": "data", "persistentVolumeClaim": {"claimName": "data"}}
+    pod = {"restartPolicy": "Never", "containers": [container], "volumes": [volume]}
+    shop.core.create_namespaced_persistent_volume_claim("default", {"metadata": {"name": "data"}, "spec": claim})
+    shop.core.create_namespaced_pod("default", {"metadata": {"name": "writer"}, "spec": pod})
+    try:
+        eventually(lambda: shop.pods("default")[0].status.phase == "Succeeded", 120, "the pod has written")
+        node = shop.pods("default")[0].spec.node_name
+        assert shop.lab.run(node, "cat /srv/volumes/local-path/*_default_data/file") == "written\n"
+    finally:
+        shop.core.delete_namespaced_pod("writer", "default")
+        shop.core.delete_namespaced_persistent_volume_claim("data", "default")
+    eventually(lambda: not shop.lab.run(node, "ls /srv/volumes/local-path"), 120, "the volume is deleted")
