@@ -82,7 +82,7 @@ class ActionModule(SecretsAction):
         lost = self.variables["hostvars"][host]
         inventory, known = Inventory(self.variables, self._templar), catalogue.load(check=False)
         services = known.host_services(lost["group_names"], inventory.groups_with_hosts())
-        used = []
+        used: list[Mapping[str, Any]] = []
         for name, delivery in ((one.name, one.delivers) for one in known.services.values() if one.delivers):
             if not delivery.to:
                 used += lost.get(delivery.variable) or []

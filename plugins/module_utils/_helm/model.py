@@ -87,7 +87,7 @@ class Revision:
 
         A manual upgrade inherits the label, so the description, which is not inherited, must match too.
         """
-        description = self._content["info"].get("description", "")
+        description = str(self._content["info"].get("description", ""))
         ours = description == describe(release) or description.startswith("Rollback to ")
         return ours and self.identity == release.identity and _canonical(self.values) == _canonical(release.values)
 

@@ -9,9 +9,7 @@ kubernetes_apps_releases: {}
 kubernetes_apps_addons: {}
 
 # OCI repository that is asked for the add-ons' charts before their upstream is. Defaults to `charts` in the site's registry, if it has one.
-kubernetes_apps_chart_mirror: >-
-  {{ 'oci://registry.' ~ site_domain | default('internal') ~ ':' ~ lookup('holdfast.platform.port', 'registry', 'pull') ~ '/charts'
-     if lookup('holdfast.platform.hosts', 'registry') else '' }}
+kubernetes_apps_chart_mirror: "{{ __kubernetes_apps_site_charts }}"
 
 # Mirror URL for the Helm binary. If empty, the controller uploads it.
 kubernetes_apps_mirror_url: ""

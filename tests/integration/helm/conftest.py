@@ -94,7 +94,9 @@ class Site:
         secrets = self.core.list_namespaced_secret(self.namespace, label_selector=f"owner=helm,name={name}").items
         return [one.metadata.labels["status"] for one in sorted(secrets, key=lambda one: one.metadata.name)]
 
-    def play(self, tasks: list[Any], *options: str, **variables: Any) -> subprocess.Popen[str]:
+    def play(
+        self, tasks: list[Any], *options: str, services: tuple[str, ...] = (), **variables: Any
+    ) -> subprocess.Popen[str]:
         """Start a playbook on this machine, with the site's secrets in the directory."""
         self.write("password", "for tests only")
         settings = {
@@ -105,7 +107,8 @@ class Site:
             "secrets_vault_password_file": str(self.directory / "password"),
         }
         (self.directory / "password").chmod(0o600)
-        self.write("hosts.json", json.dumps({"all": {"hosts": {"control": settings | variables}}}))
+        groups = {name: {"hosts": {"control": {}}} for name in services}
+        self.write("hosts.json", json.dumps({"all": {"hosts": {"control": settings | variables}, "children": groups}}))
         self.write("play.yml", json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
         return subprocess.Popen(
             [BIN_DIRECTORY / "ansible-playbook", "-i", "hosts.json", "play.yml", *options],
