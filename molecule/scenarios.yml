@@ -22,7 +22,8 @@ scenarios:
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_apps:
     mirror: [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
-    vendor: charts, command: go micromamba}
+    vendor: charts
+    command: go micromamba
   kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}

@@ -36,9 +36,19 @@ def forms(secrets: Iterable[str]) -> list[str]:
         form
         for secret in (secret.strip() for secret in secrets)
         if len(secret) >= _SHORTEST
-        for form in (secret, json.dumps(secret)[1:-1], base64.b64encode(secret.encode()).decode())
+        for form in (secret, json.dumps(secret)[1:-1], *_in_base64(secret.encode()))
     }
     return sorted(found, key=len, reverse=True)
+
+
+def _in_base64(secret: bytes) -> Iterator[str]:
+    """Yield a secret's encoding, and the characters that it alone determines at each offset within a longer text."""
+    yield base64.b64encode(secret).decode()
+    for skipped in range(3):
+        rest = secret[skipped:]
+        part = base64.b64encode(rest[: len(rest) // 3 * 3]).decode()
+        if len(part) >= _SHORTEST:
+            yield part
 
 
 def mask(value: Any, hidden: list[str]) -> Any:

@@ -82,6 +82,11 @@ class Revision:
         """The chart's name."""
         return str(self._content["chart"]["metadata"]["name"])
 
+    @property
+    def installed(self) -> str:
+        """When the release was first installed, in RFC 3339 format."""
+        return str(self._content["info"].get("first_deployed", ""))
+
     def was_made_from(self, release: Release) -> bool:
         """Return whether the revision has a release's chart and values.
 

@@ -50,7 +50,7 @@ class Releases:
             histories = read_histories(self._client)
             plans = self._plan(declared, histories)
             undeclared = histories.keys() - {release.id for release in declared} if prune else set()
-            removals = list(self._plan_removals({name: histories[name] for name in sorted(undeclared)}))
+            removals = list(self._plan_removals({name: histories[name] for name in undeclared}))
             for plan in plans:
                 if plan.action:
                     self._record(plan)
@@ -95,13 +95,14 @@ class Releases:
             )
 
     def _plan_removals(self, undeclared: dict[str, History]) -> Iterator[tuple[str, Revision, list[Object]]]:
-        for name, history in undeclared.items():
-            if history.latest.identity:
-                removed = self._planner.deletions(self._planner.stored(history.latest))
-                if reasons := self._planner.unconfirmed_losses(name, removed):
-                    self.outcome.warnings.append(f"The release {name} is no longer declared, but {reasons[0]}")
-                else:
-                    yield name, history.latest, removed
+        """Yield Holdfast's own releases, the newest first: it may need an earlier one's CRDs or controller."""
+        own = {name: history.latest for name, history in undeclared.items() if history.latest.identity}
+        for name in sorted(own, key=lambda name: own[name].installed, reverse=True):
+            removed = self._planner.deletions(self._planner.stored(own[name]))
+            if reasons := self._planner.unconfirmed_losses(name, removed):
+                self.outcome.warnings.append(f"The release {name} is no longer declared, but {reasons[0]}")
+            else:
+                yield name, own[name], removed
 
     def _record(self, plan: Plan) -> None:
         self.outcome.actions[plan.release.id] = plan.action

@@ -218,7 +218,9 @@ def schema_problems(document: Any, schema: str, file: str) -> list[Problem]:
     """Validate a document against `schemas/<schema>.json`. The description of each leaf serves as the fix."""
     errors = _validator(schema).iter_errors(document)
     problems = [Problem(file, *details) for error in errors for details in _translate_error(error)]
-    return sorted(problems, key=lambda problem: [part.zfill(6) for part in re.split(r"(\d+)", problem.key)])
+    # Each error of `required` is translated to all missing keys.
+    unique = {str(problem): problem for problem in problems}.values()
+    return sorted(unique, key=lambda problem: [part.zfill(6) for part in re.split(r"(\d+)", problem.key)])
 
 
 def _translate_error(error: Any) -> Iterator[tuple[str, Any, str, str]]:

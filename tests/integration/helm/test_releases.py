@@ -146,14 +146,14 @@ def test_definitions_are_upgraded_first_and_never_deleted(site: Site) -> None:
     widget = {"apiVersion": f"{group}/v1", "kind": "Widget", "metadata": {"name": "one"}, "color": "red"}
     site.write("web/crds/widgets.json", json.dumps(definition(group, "color")))
     later = {"namespace": site.namespace, "objects": [widget | {"metadata": {"name": "two"}}]}
-    assert site.actions(web=site.web({"more": [widget]}), later=later) == {"web": "installed", "later": "installed"}
+    assert site.actions(web=site.web({"more": [widget]}), worker=later) == {"web": "installed", "worker": "installed"}
 
     site.write("web/crds/widgets.json", json.dumps(definition(group, "color", "size")))
-    assert site.actions(web=site.web({"more": [widget | {"size": "L"}]}), later=later) == {"web": "upgraded"}
+    assert site.actions(web=site.web({"more": [widget | {"size": "L"}]}), worker=later) == {"web": "upgraded"}
     widgets = client.CustomObjectsApi(site.api)
     assert widgets.get_namespaced_custom_object(group, "v1", site.namespace, "widgets", "one")["size"] == "L"
 
-    site.run()
+    assert list(site.actions()) == ["worker", "web"]
     assert widgets.list_namespaced_custom_object(group, "v1", site.namespace, "widgets")["items"] == []
 
 

@@ -3,7 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
+import base64
 import json
+
+import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._helm import masking
 
@@ -31,3 +34,9 @@ def test_a_secret_is_masked_as_text_in_json_and_in_base64() -> None:
         "diff": [{"after": '{"a": "(hidden)", "b": "(hidden)"}'}],
         "n": 1,
     }
+
+
+@pytest.mark.parametrize("before", ["", "a:", "me:", "user:", "users:x"])
+def test_a_secret_is_found_within_a_longer_base64_text(before: str) -> None:
+    text = base64.b64encode(f"{before}0123456789abcdefghij\n".encode()).decode()
+    assert len(masking.mask(text, masking.forms(["0123456789abcdefghij"])).replace("(hidden)", "")) <= len(text) - 24

@@ -87,3 +87,9 @@ def test_the_mirror_is_asked_first_and_is_no_change(tmp_path) -> None:
     own = payload(tmp_path, addons={"traefik": OCI}, mirror="oci://site/charts")[1]
     assert own["sources"] == [OCI]
     assert own["identity"] != plain["identity"]
+
+
+def test_each_missing_key_is_reported_once() -> None:
+    with pytest.raises(InvalidError) as error:
+        declarations.validate({"kubernetes_apps_credentials": [{}]})
+    assert [problem.key.rpartition(".")[2] for problem in error.value.problems] == ["name", "namespace", "secret"]
