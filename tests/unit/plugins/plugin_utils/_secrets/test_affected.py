@@ -33,7 +33,8 @@ SERVICES = catalogue.load(check=False).services
     ],
 )
 def test_rotation_affects_the_services_that_own_or_use_the_secret(secrets: list[str], services: list[str]) -> None:
-    assert affected_services(secrets, SERVICES) == services
+    delivering = ["kubernetes_apps"] if secrets else []  # like credentials, it can have any secret
+    assert affected_services(secrets, SERVICES) == sorted(services + delivering)
 
 
 def test_ca_rotation_affects_every_service_that_supports_rotation() -> None:
