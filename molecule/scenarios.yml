@@ -14,8 +14,8 @@ scenarios:
   keycloak: {minutes: 28, command: mvn}
   keycloak_upgrade: {minutes: 20, command: mvn}
   kong: {minutes: 16, vendor: kong}
-  kong_database: {minutes: 17, vendor: kong}
-  kong_hybrid: {minutes: 9, vendor: kong}
+  kong_database: {minutes: 20, vendor: kong}
+  kong_hybrid: {minutes: 12, vendor: kong}
   kong_sso: {minutes: 14, mirror: [oauth2-proxy], vendor: kong, command: mvn}
   kubernetes:
     minutes: 14
@@ -50,7 +50,7 @@ scenarios:
   takeover_full: {minutes: 25, mirror: *full}
   total_loss: {minutes: 30, command: micromamba}
   total_loss_full: {minutes: 31, mirror: *full, command: micromamba}
-  vault: {minutes: 21, command: go}
+  vault: {minutes: 19, command: go}
 
 # Aliases accepted by SCENARIO=.
 aliases:
