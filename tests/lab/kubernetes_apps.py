@@ -8,6 +8,7 @@ from __future__ import annotations
 import shutil
 import tempfile
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from ansible_collections.holdfast.platform.tools.source_builds import debian_tree, image
@@ -15,7 +16,7 @@ from tests.lab import downloads, machine
 from tests.lab.site import MIRROR
 
 IMAGES = MIRROR / "lab-images"
-TRAEFIK, PROVISIONER = "3.7.1", "0.0.37"
+TRAEFIK = "3.7.1"
 #: One base for all images: the example application is in Python, and the provisioner's helper is a shell script.
 PACKAGES = ("coreutils", "dash", "python3-psycopg2")
 
@@ -42,18 +43,23 @@ def _traefik(work: Path) -> dict[str, Path]:
     return {"traefik": work / "traefik"}
 
 
-def _provisioner(work: Path) -> dict[str, Path]:
-    package = f"github.com/rancher/local-path-provisioner@v{PROVISIONER}"
+def _built(program: str, package: str, work: Path) -> dict[str, Path]:
     options = ["-trimpath", "-gcflags=all=-dwarf=false", "-ldflags=-s -w"]
     machine.run(["env", "CGO_ENABLED=0", f"GOBIN={work}", "go", "install", *options, package])
-    return {"local-path-provisioner": work / "local-path-provisioner"}
+    return {program: work / program}
 
 
 #: The binaries of each image, by `name:tag`.
 _RECIPES: dict[str, Callable[[Path], dict[str, Path]]] = {
     "python:1": lambda _work: {},
     f"traefik:v{TRAEFIK}": _traefik,
-    f"local-path-provisioner:v{PROVISIONER}": _provisioner,
+    **{
+        f"{program}:{package.partition('@')[2]}": partial(_built, program, package)
+        for program, package in {
+            "local-path-provisioner": "github.com/rancher/local-path-provisioner@v0.0.37",
+            "kube-state-metrics": "k8s.io/kube-state-metrics/v2@v2.20.0",
+        }.items()
+    },
 }
 
 

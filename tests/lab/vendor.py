@@ -20,7 +20,12 @@ PACKAGES = MIRROR / "vendor"
 #: Services whose packages come from this repository.
 SERVICES = ("kong", "loki")
 #: What is needed instead of a package: the add-ons' charts, and the Gateway API's CRDs.
-_FILES = {"charts": ["charts/traefik-*.tgz", "charts/local-path-provisioner-*.tgz", "../manifests/*.yaml"]}
+_FILES = {
+    "charts": [
+        *(f"charts/{name}-*.tgz" for name in ("traefik", "local-path-provisioner", "kube-state-metrics")),
+        "../manifests/*.yaml",
+    ]
+}
 
 
 def unavailable_reason(service: str) -> str:

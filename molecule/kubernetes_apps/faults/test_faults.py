@@ -6,7 +6,10 @@
 from __future__ import annotations
 
 import base64
+import ssl
 import time
+
+import pytest
 
 from molecule.kubernetes_apps.conftest import Shop
 from tests.operating import Holdfast
@@ -20,7 +23,7 @@ def test_a_rotation_fails_no_request(shop: Shop) -> None:
 
     old_user, old_pods = user(), {pod.metadata.name for pod in shop.pods()}
     with shop.load("POST") as load:
-        Holdfast(shop.lab)("rotate", "postgresql/shop_app")
+        Holdfast(shop.lab)("rotate", "postgresql/shop_app", "--yes")
         time.sleep(3)  # with the old password revoked
     print(f"rotation: {load}")
     assert load.failures == []
@@ -58,6 +61,19 @@ def test_the_gateway_serves_a_renewed_certificate_without_a_restart(shop: Shop) 
     assert_succeeded(shop.deploy("kubernetes_gateway"))
     eventually(lambda: serial() != old, 30, "the new certificate is served")
     assert containers() == running
+
+
+@pytest.mark.full
+def test_a_ca_rotation_reaches_the_gateway_the_registry_and_the_pods(shop: Shop) -> None:
+    old = shop.lab.run("edge-c1", "cat /etc/holdfast/ca.crt")
+    Holdfast(shop.lab)("rotate", "pki/ca", "--yes")
+    new = shop.lab.run("edge-c1", "cat /etc/holdfast/ca.crt")
+    assert old not in new
+    assert base64.b64decode(shop.core.read_namespaced_secret("database", "shop").data["ca.crt"]).decode() == new
+    shop.tls = ssl.create_default_context(cadata=new)
+    number = shop.request("POST")
+    eventually(lambda: number in shop.orders(), 30, "the order is replicated")
+    Holdfast(shop.lab)("verify", "registry,kubernetes_gateway,kubernetes_apps")
 
 
 def test_requests_fail_for_at_most_ten_seconds_after_a_zone_loss(shop: Shop) -> None:

@@ -36,13 +36,16 @@ def test_the_namespace_reaches_only_the_ports_of_its_service(shop: Shop) -> None
     assert not connects(6432, from_pod=True)
 
 
+def query(shop: Shop, expression: str) -> list[dict[str, str]]:
+    """Return the labels of each series in the site's Prometheus."""
+    server = f"--http.config.file=/etc/holdfast/prometheus/client.yml https://{shop.lab.address('edge-c1')}:9090"
+    series = shop.lab.run("edge-c1", f"promtool query instant -o json {server} {shlex.quote(expression)}")
+    return [one["metric"] for one in json.loads(series)]
+
+
 def test_prometheus_scrapes_the_pods(shop: Shop) -> None:
     def scraped(metric: str) -> set[str]:
-        options = "-o json --http.config.file=/etc/holdfast/prometheus/client.yml"
-        series = shop.lab.run(
-            "edge-c1", f"promtool query instant {options} https://{shop.lab.address('edge-c1')}:9090 {metric}"
-        )
-        return {one["metric"]["pod"] for one in json.loads(series)}
+        return {labels["pod"] for labels in query(shop, metric)}
 
     for metric, namespace in {"shop_orders_total": "shop", "traefik_config_reloads_total": "traefik"}.items():
         expected = {pod.metadata.name for pod in shop.pods(namespace)}
@@ -74,3 +77,18 @@ def test_a_claim_gets_a_volume_on_demand(shop: Shop) -> None:
         shop.core.delete_namespaced_pod("writer", "default")
         shop.core.delete_namespaced_persistent_volume_claim("data", "default")
     eventually(lambda: not shop.lab.run(node, "ls /srv/volumes/local-path"), 120, "the volume is deleted")
+
+
+def test_a_claim_without_a_provisioner_raises_the_alert(shop: Shop) -> None:
+    claim = {
+        "storageClassName": "none",
+        "accessModes": ["ReadWriteOnce"],
+        "resources": {"requests": {"storage": "1Mi"}},
+    }
+    shop.core.create_namespaced_persistent_volume_claim("shop", {"metadata": {"name": "stuck"}, "spec": claim})
+    try:
+        alert = 'ALERTS{alertname="VolumeClaimUnbound", exported_namespace="shop", persistentvolumeclaim="stuck"}'
+        eventually(lambda: len(query(shop, alert)) == 1, 120, "the alert is pending")
+    finally:
+        shop.core.delete_namespaced_persistent_volume_claim("stuck", "shop")
+    assert query(shop, 'ALERTS{service="kubernetes_apps", alertname="MetricsMissing"}') == []

@@ -55,7 +55,7 @@ class Revision:
         """Read the labels. The content is decoded on first use."""
         labels = secret["metadata"]["labels"]
         self.namespace, self.name = secret["metadata"]["namespace"], labels["name"]
-        self.number, self.status = int(labels["version"]), labels["status"]
+        self.number, self.status = int(labels["version"]), str(labels["status"])
         self.identity: str = labels.get(CHART_LABEL, "")
         self.secret = secret
 
