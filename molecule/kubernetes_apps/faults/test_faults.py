@@ -76,6 +76,17 @@ def test_a_ca_rotation_reaches_the_gateway_the_registry_and_the_pods(shop: Shop)
     Holdfast(shop.lab)("verify", "registry,kubernetes_gateway,kubernetes_apps")
 
 
+def test_a_rolling_update_of_traefik_fails_no_request(shop: Shop) -> None:
+    pods = {pod.metadata.name for pod in shop.pods("traefik")}
+    with shop.load("POST") as load:
+        assert_succeeded(shop.deploy("kubernetes_apps", lab_traefik_log="WARN"))
+        time.sleep(8)  # until the last old pod has closed its connections
+    print(f"rolling update of Traefik: {load}")
+    assert pods.isdisjoint(pod.metadata.name for pod in shop.pods("traefik"))
+    assert load.responses
+    assert load.failures == []
+
+
 def test_requests_fail_for_at_most_ten_seconds_after_a_zone_loss(shop: Shop) -> None:
     with shop.load("GET") as load:
         time.sleep(3)

@@ -22,6 +22,13 @@ def test_the_edge_reaches_the_pod_of_each_zone(shop: Shop) -> None:
     assert {shop.request() for _ in range(20)} == {pod.metadata.name for pod in shop.pods()}
 
 
+def test_a_node_that_checks_its_gateway_reaches_its_own_pod(shop: Shop) -> None:
+    for node in ("application-a1", "application-b1"):
+        subject = f"openssl s_client -connect {shop.lab.address(node)}:30443 </dev/null 2>/dev/null | grep ^subject"
+        subjects = shop.lab.run(node, f"for _ in $(seq 12); do {subject}; done").splitlines()
+        assert [node in line for line in subjects] == [True] * 12
+
+
 def test_the_namespace_reaches_only_the_ports_of_its_service(shop: Shop) -> None:
     pod = shop.pods()[0]
     process = f"$(grep -l {pod.metadata.uid.replace('-', '_')} /proc/[0-9]*/cgroup | head -1 | cut -d/ -f3)"

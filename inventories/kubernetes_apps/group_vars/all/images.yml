@@ -13,7 +13,7 @@ registry_charts: ["{{ lab_mirror }}/vendor/charts/*.tgz"]
 kubernetes_apps_mirror_url: "{{ lab_packages_proxy }}/mirror"
 kubernetes_apps_addons:
   traefik:
-    values: {image: {tag: v3.7.1}}
+    values: {image: {tag: v3.7.1}, log: {level: "{{ lab_traefik_log | default('INFO') }}"}}
   kube-state-metrics: {}
   local-path-provisioner:
     values: {helperImage: {repository: "{{ lab_registry }}/python", tag: "1"}}
