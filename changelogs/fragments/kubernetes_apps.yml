@@ -6,3 +6,4 @@ minor_changes:
   - With ``delivers`` in its descriptor, a service takes part in the rotation of every secret.
 bugfixes:
   - Kubernetes objects can contain emoji and other characters outside the Basic Multilingual Plane.
+  - In manifests and other files that the inventory refers to, ``53:53`` is a string instead of a base 60 number, and ``0o644`` is a number.

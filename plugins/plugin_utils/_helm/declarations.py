@@ -16,7 +16,7 @@ from ansible.utils.vars import merge_hash
 
 from .._site import documents
 from .._site.duration import parse_duration
-from .._site.problems import SCHEMAS, InvalidError, InvalidValueError, Problem, schema_problems
+from .._site.problems import SCHEMAS, InvalidError, InvalidValueError, Problem, plain, schema_problems
 from . import charts
 
 RELEASES, ADDONS = "kubernetes_apps_releases", "kubernetes_apps_addons"
@@ -112,7 +112,7 @@ def _convert(key: str, name: str, spec: Object, site: Site, mirror: str) -> Obje
         for document in documents.parse(file):
             if not isinstance(document, dict):
                 raise InvalidValueError(f"{key}.values_files", str(file), "must be a mapping", "write keys and values")
-            values = merge_hash(values, document)
+            values = merge_hash(values, plain(document))
     try:
         timeout = int(parse_duration(spec.get("timeout", "5m")).total_seconds())
     except ValueError as error:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import glob
 import json
+import re
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
@@ -18,11 +19,17 @@ from .problems import InvalidError, Loader, Problem, text_of, yaml_problem
 
 
 class _Loader(Loader):
-    """Reads a lone `=` and timestamps as strings, as Kubernetes and Prometheus do."""
+    """Reads a lone `=`, timestamps and `53:53` as strings, and `0o644` as a number, as Kubernetes and Prometheus do."""
+
+
+def _integer(loader: _Loader, node: yaml.ScalarNode) -> Any:
+    return node.value if ":" in node.value else loader.construct_yaml_int(node)
 
 
 for _tag in ("value", "timestamp"):
     _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", yaml.SafeLoader.construct_yaml_str)
+_Loader.add_constructor("tag:yaml.org,2002:int", _integer)
+_Loader.add_implicit_resolver("tag:yaml.org,2002:int", re.compile(r"0o[0-7]+$"), ["0"])
 
 
 def find(patterns: Iterable[str], directory: Path, variable: str) -> list[Path]:

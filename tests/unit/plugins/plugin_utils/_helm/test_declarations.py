@@ -93,3 +93,11 @@ def test_each_missing_key_is_reported_once() -> None:
     with pytest.raises(InvalidError) as error:
         declarations.validate({"kubernetes_apps_credentials": [{}]})
     assert [problem.key.rpartition(".")[2] for problem in error.value.problems] == ["name", "namespace", "secret"]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_a_values_file_means_what_it_means_to_helm(tmp_path, encoding) -> None:
+    text = "ports: [22:22]\r\nmodes: [0644, 0o644]\r\nsince: 2027-01-01\r\ntcp: {80: web}\r\n"
+    (tmp_path / "values.yaml").write_bytes(text.encode(encoding))
+    (release,) = payload(tmp_path, {"web": OCI | {"values_files": ["values.yaml"]}})
+    assert release["values"] == {"ports": ["22:22"], "modes": [420, 420], "since": "2027-01-01", "tcp": {"80": "web"}}
