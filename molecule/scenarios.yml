@@ -21,6 +21,7 @@ scenarios:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_apps:
+    minutes: 17
     mirror: [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
     vendor: charts
     command: go micromamba

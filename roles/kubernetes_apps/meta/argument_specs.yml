@@ -19,6 +19,7 @@ argument_specs:
       kubernetes_apps_chart_mirror:
         description: OCI repository that is asked for the add-ons' charts before their upstream is. Defaults to `charts` in the site's registry, if it has one.
         type: str
+        default: __kubernetes_apps_site_charts
       kubernetes_apps_mirror_url:
         description: Mirror URL for the Helm binary. If empty, the controller uploads it.
         type: str

@@ -43,7 +43,7 @@ OPTIONS: dict[str, dict[str, Any]] = {
         "revision": "1.0",
         "login": {"username": "argo", "secret": "git/token"},
         "host": "argo.example.org",
-        "realm": "staff",
+        "issuer": "https://login.example.org/realms/staff",
         "admins": ["/ops"],
         "viewers": ["/sales/team leads"],
     },

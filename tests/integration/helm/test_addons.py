@@ -51,11 +51,11 @@ LEVELS = ["privileged", "baseline", "restricted"]
 ENFORCE = "pod-security.kubernetes.io/enforce"
 #: Options that refer to something that the site lacks, and the message.
 UNDECLARED = {
-    "cert-manager": ({"approle": "other"}, "approle: declare other with a secret in vault_approles"),
-    "external-secrets": ({"approle": "other"}, "approle: declare other with a secret in vault_approles"),
-    "velero": ({"user": "other"}, "user: declare other with a secret in object_store_users"),
-    "argo-cd": ({"realm": "other"}, "client: declare argo-cd with a secret in keycloak_realms.other.clients"),
-    "metallb": ({"layer2": {"x": ["10.0.9.0/28"]}}, "layer2.x: no Kubernetes node is in the zone x"),
+    **{
+        name: ({"secret": "shop/other"}, "add shop.other to site_secrets")
+        for name in ("cert-manager", "external-secrets", "velero", "argo-cd")
+    },
+    "metallb": ({"layer2": {"x": ["10.0.9.0/28"]}}, "metallb.options.layer2.x: no Kubernetes node is in the zone x"),
 }
 
 
@@ -235,8 +235,8 @@ def test_chart_knows_every_value(expanded: Object, name: str) -> None:
 
 
 @pytest.mark.parametrize("name", UNDECLARED)
-def test_what_the_site_does_not_declare_is_refused_by_key(expanded: Object, name: str) -> None:
-    assert f"kubernetes_apps_addons.{name}.options.{UNDECLARED[name][1]}" in expanded[f"undeclared {name}"]["msg"]
+def test_what_the_site_does_not_declare_is_refused_by_name(expanded: Object, name: str) -> None:
+    assert UNDECLARED[name][1] in expanded[f"undeclared {name}"]["msg"]
 
 
 def test_istios_version_applies_to_both_charts(expanded: Object) -> None:

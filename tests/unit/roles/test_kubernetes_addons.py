@@ -63,7 +63,7 @@ def test_an_unknown_option_is_refused(name):
         ("external-secrets", ["namespaces"]),
         ("external-dns", ["server", "zones", "key_name", "secret"]),
         ("velero", ["bucket", "repository_secret"]),
-        ("argo-cd", ["repository", "host", "realm", "admins"]),
+        ("argo-cd", ["repository", "host", "issuer", "admins"]),
         ("csi-driver-nfs", ["server", "share"]),
     ],
 )
