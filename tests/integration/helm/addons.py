@@ -64,13 +64,6 @@ _VARIABLES = {
         "network": {"bgp": {"rotation": "none"}},
         "git": {"token": {"rotation": "none"}},
     },
-    "vault_approles": {
-        "cert-manager": {"secret": "vault/cert_manager"},
-        "external-secrets": {"secret": "vault/external_secrets"},
-    },
-    "object_store_users": {"velero": {"secret": "object_store/velero"}},
-    "keycloak_url": "https://login.example.org",
-    "keycloak_realms": {"staff": {"clients": {"argo-cd": {"secret": "keycloak/argo_cd"}}}},
 }
 
 #: The real action, which returns its payload instead of running the module.
