@@ -36,7 +36,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts impor
 BINARIES = {"kubernetes": ["kubectl", "kube-apiserver", "kube-controller-manager"], "etcd": ["etcd"]}
 
 
-def _free_ports(count: int) -> list[int]:
+def free_ports(count: int) -> list[int]:
     """Return distinct ports: the kernel may assign a port again as soon as it is closed."""
     with ExitStack() as stack:
         return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
@@ -92,7 +92,7 @@ class Cluster:
 
     def __init__(self, binaries: Path, directory: Path) -> None:
         self.binaries, self.directory = binaries, directory
-        self.port, client, peer = _free_ports(3)
+        self.port, client, peer = free_ports(3)
         self.etcd_url = f"http://127.0.0.1:{client}"
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self.options: list[str] = []

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import os
 import re
-import socket
 import subprocess
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack
@@ -20,6 +19,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._cluster import member, rest
 from ansible_collections.holdfast.platform.plugins.modules import registry_content
 from ansible_collections.holdfast.platform.plugins.plugin_utils._registry import declarations
+from tests.integration.kubernetes.conftest import free_ports
 from tests.kv import certificate
 from tests.lab import machine
 from tests.roles import evaluate_in_role, site
@@ -56,11 +56,6 @@ def rendered(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
         registry_users={"ci": {"secret": "registry/ci"}},
         site_secrets={"registry": {"ci": {"rotation": "alternate"}}},
     )
-
-
-def free_ports(count: int) -> list[int]:
-    with ExitStack() as stack:
-        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
 
 
 class Member:
