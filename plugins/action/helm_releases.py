@@ -67,11 +67,12 @@ class ActionModule(SecretsAction):
         owners = {split_path(path)[0] for path, secret in secrets.items() if secret.journal}
         forms = _forms([secret for path, secret in secrets.items() if split_path(path)[0] in owners])
 
-        def text(release: dict[str, Any]) -> str:
+        def has_secret(release: dict[str, Any]) -> bool:
             objects = base64.b64decode(release.get("files", {}).get("objects.yaml", ""))
-            return json.dumps(release["values"]) + objects.decode(errors="replace")
+            text = json.dumps(release["values"]) + objects.decode(errors="replace")
+            return any(form in text for form in forms)
 
-        return [release for release in releases if any(form in text(release) for form in forms)]
+        return list(filter(has_secret, releases))
 
 
 def _forms(secrets: list[Secret]) -> list[str]:

@@ -37,8 +37,8 @@ class Helm:
         argv = ["setpriv", "--pdeathsig", "KILL", "helm", *arguments]
         result = run(argv, env=self._env, stdin=stdin, timeout=timeout, check=False, proxies=proxies)
         if result.status:
-            error = result.err[result.err.find("Error: ") :].removeprefix("Error: ") if "Error: " in result.err else ""
-            raise Failed(" ".join((error or result.err).partition("Use --debug")[0].split())[:2000])
+            error = result.err.partition("Error: ")[2] or result.err
+            raise Failed(" ".join(error.partition("Use --debug")[0].split())[:2000])
         return result.out
 
     def fetch(self, release: Release) -> Path:
