@@ -27,7 +27,7 @@
     # This also applies policies that have changed since the last run.
     - name: Generate the missing secrets
       holdfast.platform.secrets:
-        extra: "{{ site_secrets | default({}) }}"
+        extra: "{{ lookup('holdfast.platform.provided', 'site_secrets', site_secrets | default({})) }}"
         confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
       run_once: true
 

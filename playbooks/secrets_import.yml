@@ -11,7 +11,7 @@
       holdfast.platform.secrets_import:
         file: "{{ secrets_import_file }}"
         replace: "{{ secrets_import_replace | default(false) | bool }}"
-        extra: "{{ site_secrets | default({}) }}"
+        extra: "{{ lookup('holdfast.platform.provided', 'site_secrets', site_secrets | default({})) }}"
       register: secrets_imported
 
     - name: Show the result of the import

@@ -16,7 +16,7 @@ from ..plugin_utils._runs import result_file
 from ..plugin_utils._secrets import rotation
 from ..plugin_utils._secrets.model import Secret, SecretsError, Store
 from ..plugin_utils._secrets.store import open_store, read_secret, site_secrets
-from ..plugin_utils._services import connection, role_variables
+from ..plugin_utils._services import connection, provided, role_variables
 from ..plugin_utils._services.catalogue import Connect, Service
 from ..plugin_utils._site.inputs import to_bool
 from ..plugin_utils._site.problems import nearest
@@ -70,7 +70,8 @@ class ActionModule(MembersAction):
     def _variable(self, service: Service, name: str) -> Any:
         """Return the value of a role variable on the service's first member."""
         host = self.inventory.host_names(service.name, self.catalogue)[0]
-        return role_variables.public(service, name, self.inventory.variables_of(host), self._templar, self._loader)
+        value = role_variables.public(service, name, self.inventory.variables_of(host), self._templar, self._loader)
+        return provided.merge(self.catalogue, self.inventory, name, value)
 
     def _account(self, service: Service, connect: Connect, user: str, *, show: bool) -> dict[str, Any]:
         declared = self._variable(service, connect.users) if connect.users else {}

@@ -46,7 +46,8 @@ class ActionModule(MembersAction):
             return {host: entry[key] for host, entry in params["survey"].items()}
 
         services = [service for service in self.placed() if "backup" in service.operations]
-        rpos = {one.name: one.backup.rpo.total_seconds() if one.backup else None for one in services}
+        declared = {one.name: one.backup.rpo if one.backup else one.rpo for one in services}
+        rpos = {name: rpo.total_seconds() if rpo else None for name, rpo in declared.items()}
         issued = [pair for own in by_host("issued").values() for pair in own.items()]
         records, verdict = self._audit_log(by_host("chains"))
         return page.Sources(

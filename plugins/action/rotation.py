@@ -22,7 +22,7 @@ from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.affected import affected_services, excluded_clusters
 from ..plugin_utils._secrets.exposed_secrets import exposed_paths
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, generate, split_path, stamp, update
-from ..plugin_utils._services import catalogue
+from ..plugin_utils._services import catalogue, provided
 from ..plugin_utils._site.inventory import Inventory
 from ..plugin_utils._site.problems import plain
 
@@ -83,11 +83,10 @@ class ActionModule(SecretsAction):
         inventory, known = Inventory(self.variables, self._templar), catalogue.load(check=False)
         services = known.host_services(lost["group_names"], inventory.groups_with_hosts())
         used: list[Mapping[str, Any]] = []
-        for name, delivery in ((one.name, one.delivers) for one in known.services.values() if one.delivers):
-            if not delivery.to:
-                used += lost.get(delivery.variable) or []
-            elif delivery.to in lost["group_names"]:
-                used += inventory.setting_of(name, delivery.variable, [])
+        for delivery in (one.delivers for one in known.services.values() if one.delivers and not one.delivers.to):
+            used += lost.get(delivery.variable) or []
+        for readers, entries in provided.deliveries(known, inventory):
+            used += entries if readers in lost["group_names"] else []
         exposed = exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
         # A service replaces the keys that it issued when its other secrets are rotated.
         issued = {path for path, secret in held.items() if secret.policy and secret.policy.kind == "issued"}

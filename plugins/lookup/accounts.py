@@ -33,7 +33,7 @@ options:
         that are in the phase V(drained). C(accounts.drain) in the descriptor selects the form.
       - For V(user), the default, it is the list of outgoing accounts.
       - For V(age), it maps each user to the time (ISO 8601, in UTC) at which clients received the new password.
-      - For V(host), it has C(hosts), the addresses of the hosts that have such a secret in C(credentials_files), and
+      - For V(host), it has C(hosts), the addresses of the hosts to which such a secret is delivered, and
         C(since), the Unix timestamp at which they received the new password.
     type: bool
     default: false
@@ -64,7 +64,7 @@ _raw:
   sample: [[{name: till_a, role: sales, password: sesame}, {name: till_b, role: sales}]]
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -75,6 +75,7 @@ from ..plugin_utils._redis import accounts as redis
 from ..plugin_utils._runs import controller
 from ..plugin_utils._secrets.lookup import SecretsLookup
 from ..plugin_utils._secrets.users import Users
+from ..plugin_utils._services import provided
 
 #: The services whose accounts need more than their descriptor can express.
 FORMATS: dict[str, Callable[[Users], Any]] = {"postgresql": postgresql.accounts, "redis": redis.accounts}
@@ -91,5 +92,13 @@ class LookupModule(SecretsLookup):
         service = self.catalogue.service(terms[0])
         users = Users(service, terms[1], self.read)
         if self.get_option("drained"):
-            return [users.drained(controller.name(), self.inventory.credential_holders)]
+            return [users.drained(controller.name(), self._holders)]
         return [FORMATS[service.name](users) if service.name in FORMATS else users.accounts()]
+
+    def _holders(self, secrets: Collection[str]) -> list[str]:
+        """Return the addresses that clients with one of these secrets connect from."""
+        addresses = self.inventory.credential_holders(secrets)
+        for readers, entries in provided.deliveries(self.catalogue, self.inventory) if secrets else ():
+            if any(entry.get("secret") in secrets for entry in entries):
+                addresses += self.inventory.members(readers)
+        return list(dict.fromkeys(addresses))

@@ -39,6 +39,7 @@ _raw:
   elements: dict
 """
 
+from collections.abc import Mapping
 from string import Template
 from typing import Any
 
@@ -47,9 +48,12 @@ from ..plugin_utils._pki import site_ca
 from ..plugin_utils._secrets import rotation
 from ..plugin_utils._secrets.lookup import SecretsLookup
 from ..plugin_utils._secrets.model import split_path
+from ..plugin_utils._services import provided, role_variables
+from ..plugin_utils._services.catalogue import Service
 from ..plugin_utils._site.problems import InvalidValueError, nearest, plain
 
 VARIABLE = "kubernetes_apps_credentials"
+_LOGIN = ("secret", "user", "database")
 
 
 class LookupModule(SecretsLookup):
@@ -59,13 +63,28 @@ class LookupModule(SecretsLookup):
         """Return the entries and the logins as a single item."""
         declared = plain(terms[0])
         validate({VARIABLE: declared})
-        entries = [self._entry(f"{VARIABLE}[{number}]", entry) for number, entry in enumerate(declared)]
-        logins = [
-            {key: entry[key] for key in ("secret", "user", "database") if key in entry}
-            for entry, completed in zip(declared, entries, strict=True)
-            if completed["addresses"]
-        ]
+        entries, logins = [], []
+        for number, written in enumerate(declared):
+            key = f"{VARIABLE}[{number}]"
+            if "create" in written and (extra := [one for one in _LOGIN if one in written]):
+                raise InvalidValueError(f"{key}.{extra[0]}", None, "cannot be combined with `create`", "remove it")
+            entry = provided.complete(self.catalogue, written, key)
+            if "secret" not in entry:
+                raise InvalidValueError(f"{key}.create", None, "missing", "write `create`, or a declared `secret`")
+            entry |= entry.get("settings", {})
+            entries.append(self._entry(key, entry))
+            if entries[-1]["addresses"]:
+                logins.append({one: entry[one] for one in _LOGIN if one in entry})
         return [{"entries": entries, "logins": logins}]
+
+    def _service_settings(self, service: Service, variables: Mapping[str, str]) -> dict[str, str]:
+        """Return the settings that are the same for all clients, such as the name that Sentinel knows."""
+        host = self.inventory.variables_of(self.hosts(service.name)[0]["name"])
+        values = {
+            label: role_variables.public(service, variable, host, self._templar, self._loader)
+            for label, variable in variables.items()
+        }
+        return {label: str(value) for label, value in values.items() if isinstance(value, str)}
 
     def _entry(self, key: str, declared: dict[str, Any]) -> dict[str, Any]:
         owner, name = split_path(declared["secret"])
@@ -73,13 +92,16 @@ class LookupModule(SecretsLookup):
         account = rotation.credential(declared.get("user", name), secret, "current")
         data = {"type": owner, "username": account.user, "password": account.password} if account else {}
         data |= {"database": declared["database"]} if "database" in declared else {}
+        data |= declared.get("settings", {})
         service, addresses, ports = self.catalogue.services.get(owner), [], {}
         if service and service.login and service.connect:
             addresses = [host["address"] for host in self.hosts(owner)]
             if not addresses:
+                given = "create" if "create" in declared else "secret"
                 raise InvalidValueError(
-                    f"{key}.secret", declared["secret"], f"no host runs {owner}", "add it to site.yml"
+                    f"{key}.{given}", declared[given], f"no host runs {owner}", "add it to site.yml"
                 )
+            data |= self._service_settings(service, service.connect.settings)
             ports = {
                 port: self.catalogue.port(owner, port, self.inventory.overrides()) for port in service.connect.ports
             }

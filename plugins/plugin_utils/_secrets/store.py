@@ -17,10 +17,12 @@ from ansible.template import Templar
 
 from .._pki import site_ca
 from .._runs import ansible_internals
+from .._services import provided
 from .._services.catalogue import SecretPolicy, load
 from .._site.duration import format_duration
 from .._site.facts import reject_overriding_facts
-from .._site.problems import plain
+from .._site.inventory import Inventory
+from .._site.problems import InvalidValueError, Problem, plain
 from .model import Policy, Secret, SecretsError, Store, check_name, placeholder, split_path
 from .shared import SharedStore
 from .vault_files import Passwords, VaultFiles
@@ -187,9 +189,14 @@ def declared_policy(owner: str, name: str, extra: Mapping[str, Mapping[str, Any]
 
 
 def site_secrets(variables: Mapping[str, Any], templar: Any) -> dict[str, dict[str, Any]]:
-    """Return the site's own secret declarations (`site_secrets`), as plain strings and numbers."""
-    configured: dict[str, dict[str, Any]] = plain(templar.template(variables.get("site_secrets")) or {})
-    return configured
+    """Return the site's secret declarations (`site_secrets`) and those of requests, as plain strings and numbers."""
+    configured = plain(templar.template(variables.get(provided.SECRETS)) or {})
+    if "hostvars" not in variables:  # outside a play
+        return dict(configured)
+    try:
+        return dict(provided.merge(load(check=False), Inventory(variables, templar), provided.SECRETS, configured))
+    except InvalidValueError as error:
+        raise SecretsError(str(Problem("inventory", *error.args))) from None
 
 
 def declared_policies(

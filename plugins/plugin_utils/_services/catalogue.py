@@ -215,6 +215,21 @@ class Delivery:
 
 
 @dataclass(frozen=True)
+class Offer:
+    """What a service creates for an application that asks for a name.
+
+    pattern, reserved: the names that are valid, and those of them that are refused. secret: the policy of the user's
+    secret. variables, settings: entries of role variables, and a client's settings, with $name, $user and $secret.
+    """
+
+    variables: Mapping[str, Mapping[str, Any]]
+    secret: Mapping[str, Any]
+    settings: Mapping[str, str] = field(default_factory=dict)
+    pattern: str = "[a-z][a-z0-9_]{0,39}"
+    reserved: str = "holdfast"
+
+
+@dataclass(frozen=True)
 class Accounts:
     """How declared users become accounts on a service.
 
@@ -255,6 +270,8 @@ class Service:
     data: patterns of files that reveal existing data of such a server, whoever installed it.
     units: the systemd units of a member, the main unit first; None if the descriptor does not list them.
     leader: an endpoint that returns status 200 only on the leader.
+    needs: what it asks other services to create, as `<service>/<name>`.
+    rpo: the RPO of a service that takes its backups without `backup`.
     """
 
     name: str
@@ -298,6 +315,9 @@ class Service:
     standby: Standby | None = None
     stored_in: str = ""
     delivers: Delivery | None = None
+    provides: Offer | None = None
+    needs: tuple[str, ...] = ()
+    rpo: timedelta | None = None
 
     @property
     def has_own_restore(self) -> bool:
@@ -621,6 +641,9 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         hooks=document.get("hooks", ""),
         stored_in=document.get("stored_in", ""),
         delivers=Delivery(**document["delivers"]) if "delivers" in document else None,
+        provides=Offer(**document["provides"]) if "provides" in document else None,
+        needs=tuple(document.get("needs", ())),
+        rpo=parse_duration(document["rpo"]) if "rpo" in document else None,
         backup=backup(document["backup"]) if "backup" in document else None,
         uses=tuple(Use(name, other, **_with_tuples(spec)) for other, spec in sorted(document.get("uses", {}).items())),
         connects={other: listed(ports) for other, ports in document.get("connects", {}).items()},
@@ -672,6 +695,10 @@ def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Proble
         for number, name in enumerate(names):
             if name not in services:
                 yield Problem(file, f"{key}[{number}]", name, "unknown service", nearest(name, services))
+    providers = [name for name, one in services.items() if one.provides]
+    for number, request in enumerate(service.needs):
+        if (provider := request.partition("/")[0]) not in providers:
+            yield Problem(file, f"needs[{number}]", request, "no such provider", nearest(provider, providers))
     secrets = {secret.name for secret in service.secrets}
     for use in service.uses:
         if use.of not in services:

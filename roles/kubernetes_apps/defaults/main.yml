@@ -16,7 +16,8 @@ kubernetes_apps_mirror_url: ""
 
 # Credentials
 # -----------
-# Secrets for applications, each with `namespace`, `name` and the site's `secret`, and optionally `user`, `database` and templates for further `keys`.
+# Secrets for applications, each with `namespace`, `name` and what to `create`, such as `postgresql/shop`, and optionally templates for further `keys`.
+# For a user that the site declares itself, write its `secret` instead of `create`, and optionally `user` and `database`.
 kubernetes_apps_credentials: []
 
 # Seconds that a rotation waits for workloads to replace the pods that have the old credentials.

@@ -25,8 +25,8 @@ argument_specs:
         type: str
         default: ''
       kubernetes_apps_credentials:
-        description: Secrets for applications, each with `namespace`, `name` and the site's `secret`, and optionally `user`, `database` and templates for
-          further `keys`.
+        description: Secrets for applications, each with `namespace`, `name` and what to `create`, such as `postgresql/shop`, and optionally templates for
+          further `keys`. For a user that the site declares itself, write its `secret` instead of `create`, and optionally `user` and `database`.
         type: list
         elements: dict
         default: []

@@ -51,6 +51,17 @@ types:
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/object_store/]}
   postgresql: {secret: database}
+provides:
+  pattern: "[a-z][a-z0-9-]{1,38}[a-z0-9]"
+  secret: {length: 40, rotation: alternate}
+  settings: {bucket: $name}
+  variables:
+    object_store_buckets: {$name: {}}
+    object_store_users: {$user: {secret: $secret, policies: [$user]}}
+    object_store_policies:
+      $user:
+        Version: "2012-10-17"
+        Statement: [{Effect: Allow, Action: "s3:*", Resource: ["arn:aws:s3:::$name", "arn:aws:s3:::$name/*"]}]
 connects: {etcd: client, postgresql: leader}
 binaries: [seaweedfs]
 data: [/var/lib/seaweedfs/volume/*.dat]

@@ -49,7 +49,7 @@
 
 - name: Reconcile the buckets
   holdfast.platform.object_store_state:
-    buckets: "{{ object_store_buckets }}"
+    buckets: "{{ __object_store_site.object_store_buckets }}"
   module_defaults:
     holdfast.platform.object_store_state: "{{ __object_store_admin_access }}"
   run_once: true

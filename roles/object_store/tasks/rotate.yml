@@ -24,7 +24,7 @@
 - name: Wait for requests that were signed with an old key
   ansible.builtin.wait_for:
     timeout: "{{ object_store_rotation_drain | holdfast.platform.typed('object_store_rotation_drain') }}"
-  when: lookup('holdfast.platform.accounts', 'object_store', object_store_users, drained=true) | length > 0
+  when: lookup('holdfast.platform.accounts', 'object_store', __object_store_site.object_store_users, drained=true) | length > 0
   run_once: true
 
 - name: Verify that the old internal credentials are rejected

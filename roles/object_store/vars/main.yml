@@ -38,14 +38,18 @@ __object_store_guard: >-
   {{ lookup('holdfast.platform.guard', 'object_store')
      | combine({'kind': 'object_store', 'members': __object_store_urls, 'servers': __object_store_ports}) }}
 
+# The site's own, and those that applications ask for.
+__object_store_site:
+  object_store_buckets: "{{ lookup('holdfast.platform.provided', 'object_store_buckets', object_store_buckets) }}"
+  object_store_policies: "{{ lookup('holdfast.platform.provided', 'object_store_policies', object_store_policies) }}"
+  object_store_users: "{{ lookup('holdfast.platform.provided', 'object_store_users', object_store_users) }}"
+
 # Holdfast's own access key, and the keys of all users.
 __object_store_own_credentials: [{secret: object_store/admin, user: holdfast, own: true}]
 __object_store_admin: "{{ lookup('holdfast.platform.credentials', __object_store_own_credentials) | first }}"
 __object_store_admin_access: "{{ __object_store_access | combine({'access_key': __object_store_admin.user, 'secret_key': __object_store_admin.password}) }}"
-__object_store_users: "{{ {'holdfast': {'secret': 'object_store/admin', 'own': true}} | combine(object_store_users) }}"
-__object_store_problems: >-
-  {{ {'object_store_buckets': object_store_buckets, 'object_store_policies': object_store_policies, 'object_store_users': object_store_users}
-     | holdfast.platform.object_store_problems(members=object_store_members) }}
+__object_store_users: "{{ {'holdfast': {'secret': 'object_store/admin', 'own': true}} | combine(__object_store_site.object_store_users) }}"
+__object_store_problems: "{{ __object_store_site | holdfast.platform.object_store_problems(members=object_store_members) }}"
 
 # The filers try the PostgreSQL hosts in order. Those of their own zone come first, so that the loss of another zone delays no connection.
 __object_store_postgresql: "{{ lookup('holdfast.platform.hosts', 'postgresql') }}"

@@ -44,6 +44,13 @@ inputs:
      bypassrls: bool, connection_limit: int, valid_until: str, member_of: list, admin_of: list, settings: dict}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/postgresql/], forget: [/holdfast/postgresql/*/sync, /holdfast/postgresql/*/failover]}
+provides:
+  reserved: "postgres|template[01]|pg_.*|public|none|all|replication|replicator|rewind|pgbouncer|prometheus|holdfast.*"
+  secret: {rotation: alternate}
+  settings: {database: $name}
+  variables:
+    postgresql_databases: {$name: {}}
+    postgresql_roles: {$name: {}, $user: {secret: $secret, member_of: [$name], settings: {role: $name}}}
 connects: {etcd: client}
 packages: [postgresql-.*, patroni, pgbouncer, haproxy, pgbackrest]
 backup: {method: pgbackrest, every: 6h, rpo: 5m}

@@ -20,7 +20,7 @@
       holdfast.platform.postgresql_state:
         hosts: ["/run/holdfast-postgresql-drill"]
         port: 5499
-        databases: "{{ __postgresql_drill_member_vars.postgresql_databases | default({}) }}"
+        databases: "{{ lookup('holdfast.platform.provided', 'postgresql_databases', __postgresql_drill_member_vars.postgresql_databases | default({})) }}"
         roles: "{{ __postgresql_drill_accounts }}"
         grants: "{{ __postgresql_drill_member_vars.postgresql_grants | default([]) }}"
         pool_user: pgbouncer

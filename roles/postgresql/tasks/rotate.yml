@@ -69,7 +69,7 @@
     timeout: "{{ postgresql_rotation_drain }}"
   when: __postgresql_old_users | length > 0
   vars:
-    __postgresql_old_users: "{{ lookup('holdfast.platform.accounts', 'postgresql', postgresql_roles, drained=true) }}"
+    __postgresql_old_users: "{{ lookup('holdfast.platform.accounts', 'postgresql', __postgresql_site_roles, drained=true) }}"
 
 - name: Check that the members use the new credentials
   ansible.builtin.include_tasks: rotate/drained.yml

@@ -226,10 +226,13 @@ __postgresql_rotation_changes_files: >-
             + lookup('holdfast.platform.backup_rotation', postgresql_rotation_phase, 'postgresql').secrets) | length > 0)
   or (postgresql_rotation_phase == 'added' and postgresql_rotation_due | bool) }}
 
+# The site's roles, and those that applications ask for.
+__postgresql_site_roles: "{{ lookup('holdfast.platform.provided', 'postgresql_roles', postgresql_roles) }}"
+
 # All roles with their current passwords. An application with an alternating secret has two.
 __postgresql_accounts: >-
   {{ lookup('holdfast.platform.accounts', 'postgresql',
-            postgresql_roles | combine(__postgresql_roles, __postgresql_exporter_role if __postgresql_exported else {})) }}
+            __postgresql_site_roles | combine(__postgresql_roles, __postgresql_exporter_role if __postgresql_exported else {})) }}
 
 # Backup files: secrets readable only by postgres, and a separate configuration for each backup store.
 __postgresql_backup_files: >-
@@ -298,7 +301,8 @@ __postgresql_drill_member_vars: "{{ hostvars[postgresql_members | map(attribute=
 
 # The cluster's current roles, and those that must be able to log in with a password.
 __postgresql_drill_accounts: >-
-  {{ lookup('holdfast.platform.accounts', 'postgresql', __postgresql_drill_member_vars.postgresql_roles | default({}) | combine(__postgresql_roles)) }}
+  {{ lookup('holdfast.platform.accounts', 'postgresql',
+            lookup('holdfast.platform.provided', 'postgresql_roles', __postgresql_drill_member_vars.postgresql_roles | default({})) | combine(__postgresql_roles)) }}
 __postgresql_drill_secret: >-
   {{ __postgresql_drill_accounts | dict2items | selectattr('value.password', 'defined')
   | rejectattr('value.password', 'match', 'SCRAM-SHA-256[$]') }}

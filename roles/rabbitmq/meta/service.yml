@@ -35,6 +35,12 @@ inputs:
   rabbitmq_users: {secret: str, certificate: bool, own: bool, tags: words, limits: dict, permissions: dict, topic_permissions: dict}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/rabbitmq/]}
+provides:
+  secret: {rotation: alternate}
+  settings: {vhost: $name}
+  variables:
+    rabbitmq_vhosts: {$name: {}}
+    rabbitmq_users: {$user: {secret: $secret, permissions: {$name: {configure: ".*", write: ".*", read: ".*"}}}}
 connects: {etcd: client}
 packages: [rabbitmq-server, erlang-.*]
 backup: {method: restic, every: 1h}

@@ -7,7 +7,8 @@
   run_once: true
   vars:
     __rabbitmq_problem: >-
-      {{ rabbitmq_vhosts | holdfast.platform.rabbitmq_problem(users=rabbitmq_users, definitions=__rabbitmq_definitions, plugins=__rabbitmq_plugins) }}
+      {{ __rabbitmq_site_vhosts
+         | holdfast.platform.rabbitmq_problem(users=__rabbitmq_site_users, definitions=__rabbitmq_definitions, plugins=__rabbitmq_plugins) }}
 
 - name: Check the disk limit and the installed packages
   holdfast.platform.rabbitmq_preflight:

@@ -67,7 +67,7 @@
   when: __rabbitmq_retiring_users | length > 0
   run_once: true
   vars:
-    __rabbitmq_retiring_users: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', rabbitmq_users, drained=true) }}"
+    __rabbitmq_retiring_users: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', __rabbitmq_site_users, drained=true) }}"
 
 - name: Verify that the old administrator password is rejected
   holdfast.platform.credentials:

@@ -130,12 +130,15 @@ __rabbitmq_own_users:
     own: true
     tags: [administrator]
     permissions: {holdfast: {configure: ".*", write: ".*", read: ".*"}}
-__rabbitmq_accounts: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', rabbitmq_users | combine(__rabbitmq_own_users)) }}"
+# The site's own, and those that applications ask for.
+__rabbitmq_site_users: "{{ lookup('holdfast.platform.provided', 'rabbitmq_users', rabbitmq_users) }}"
+__rabbitmq_site_vhosts: "{{ lookup('holdfast.platform.provided', 'rabbitmq_vhosts', rabbitmq_vhosts) }}"
+__rabbitmq_accounts: "{{ lookup('holdfast.platform.accounts', 'rabbitmq', __rabbitmq_site_users | combine(__rabbitmq_own_users)) }}"
 __rabbitmq_definitions: >-
   {{ query('holdfast.platform.documents', rabbitmq_definitions_files | holdfast.platform.listed, variable='rabbitmq_definitions_files') }}
 # Default options for the rabbitmq_state module.
 __rabbitmq_declared: >-
-  {{ __rabbitmq_access | combine({'vhosts': rabbitmq_vhosts | combine(__rabbitmq_own_vhosts) | to_json, 'users': __rabbitmq_accounts},
+  {{ __rabbitmq_access | combine({'vhosts': __rabbitmq_site_vhosts | combine(__rabbitmq_own_vhosts) | to_json, 'users': __rabbitmq_accounts},
   {'definitions': __rabbitmq_definitions | to_json} if rabbitmq_definitions_files | holdfast.platform.listed else {}) }}
 
 # The secrets whose rotation is in the current phase, and the members' own credentials.

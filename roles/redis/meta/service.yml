@@ -29,6 +29,11 @@ inputs:
   redis_users: {secret: str, keys: words, channels: words, commands: words, discovery: words}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/redis/]}
+provides:
+  secret: {rotation: dual}
+  settings: {prefix: "$name:"}
+  variables:
+    redis_users: {$user: {secret: $secret, keys: ["$name:*"], channels: ["$name:*"]}}
 connects: {etcd: client}
 packages: [redis, redis-.*, valkey-.*]
 backup: {method: restic, every: 1h}

@@ -61,7 +61,7 @@
   when: __redis_cutoff_times | length > 0
   run_once: true
   vars:
-    __redis_cutoff_times: "{{ lookup('holdfast.platform.accounts', 'redis', redis_users, drained=true) }}"
+    __redis_cutoff_times: "{{ lookup('holdfast.platform.accounts', 'redis', __redis_site_users, drained=true) }}"
 
 - name: Verify that the old internal passwords are rejected
   holdfast.platform.credentials:

@@ -216,9 +216,13 @@ __redis_member_access: >-
       'watch': {'quorum': redis_members | length // 2 + 1, 'down_after': redis_down_after, 'failover_timeout': redis_failover_timeout,
                 'user': 'sentinel', 'password': redis_sentinel_password}}) }}
 
+# The site's users, and those that applications ask for.
+__redis_site_users: "{{ lookup('holdfast.platform.provided', 'redis_users', redis_users) }}"
+
 # All users with their currently valid passwords. For replica and Sentinel permissions, see redis.io, ACL rules for Sentinel and Replicas.
 __redis_accounts: >-
-  {{ lookup('holdfast.platform.accounts', 'redis', redis_users | combine(__redis_internal_users, __redis_exporter_user if __redis_exporter_enabled else {})) }}
+  {{ lookup('holdfast.platform.accounts', 'redis',
+            __redis_site_users | combine(__redis_internal_users, __redis_exporter_user if __redis_exporter_enabled else {})) }}
 # The exporter cannot read keys or settings, which include passwords.
 __redis_exporter_user:
   holdfast-metrics:

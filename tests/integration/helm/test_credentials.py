@@ -51,6 +51,7 @@ def test_the_life_cycle_of_a_secret(site: Site) -> None:
     redis, rabbitmq = data(site, "cache"), data(site, "queue")
     assert redis.pop("password") not in output
     endpoint = {"host": "redis.north.test", "addresses": "127.0.0.1", "port": "6379", "sentinel_port": "26379"}
+    endpoint |= {"topology": "sentinel", "sentinel_master": "holdfast"}
     assert redis == {"type": "redis", "username": "shop", "ca.crt": "roots", **endpoint}
     assert rabbitmq["url"] == "amqps://shop_a@rabbitmq.north.test:5671/$"
     policies = client.NetworkingV1Api(site.api)

@@ -7,7 +7,7 @@
     password: "{{ postgresql_superuser_password }}"
     other_passwords: "{{ query('holdfast.platform.secret', 'postgresql/superuser', version='others') }}"
     ca_path: "{{ __postgresql_pki }}/ca.crt"
-    databases: "{{ postgresql_databases }}"
+    databases: "{{ lookup('holdfast.platform.provided', 'postgresql_databases', postgresql_databases) }}"
     roles: "{{ __postgresql_accounts }}"
     grants: "{{ postgresql_grants }}"
     pool_user: pgbouncer
