@@ -10,6 +10,7 @@ ports:
   etcd_peer: {number: 2380, fixed: true, closed: true}
 flows:
   - {from: [kubernetes_node, pods, admin], to: api}
+  - {from: vault, to: api}      # it has the tokens of pods reviewed
   - {from: kubernetes, to: etcd_client}
   - {from: kubernetes, to: etcd_peer}
 secrets:
