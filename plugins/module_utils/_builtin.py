@@ -45,6 +45,8 @@ def _find(name: str) -> Hooks:  # noqa: PLR0912 - one branch per service
         from ._cluster.replicas import HOOKS
     elif name == "vault":
         from ._vault.hooks import HOOKS
+    elif name == "velero":
+        from ._velero.hooks import HOOKS
     else:
         return Hooks()
     return HOOKS

@@ -106,7 +106,15 @@ DRAIN_UNUSED = ("cluster", "nodes", "replicas", "sentinels", "topology", "zones"
 #: The variable that preceded `site_confirm_data_loss`.
 DATA_LOSS_VARIABLE = "site_give_up"
 #: Built-in services whose names were free in a release. A site's own service with such a name replaces ours.
-REPLACEABLE_SERVICES = ("keycloak", "kubernetes_apps", "kubernetes_gateway", "oauth2_proxy", "registry", "vault")
+REPLACEABLE_SERVICES = (
+    "keycloak",
+    "kubernetes_apps",
+    "kubernetes_gateway",
+    "oauth2_proxy",
+    "registry",
+    "vault",
+    "velero",
+)
 DESCRIPTOR_KEYS = {"verbs": "operations", "programs": "binaries"}
 LOCK_KEYS = {"artifacts.*.build.programs": "binaries", "artifacts.*.images.*.programs": "binaries"}
 DASHBOARD_KEYS = {"panels.shows": "description"}

@@ -67,7 +67,7 @@ def restore_site_text(catalogue: Catalogue, groups: Collection[str], *, plan_onl
     """Return the plays that rebuild a site.
 
     The plan needs the hosts to read the backups. Whatever that takes is deployed first: the backup stores, and the
-    dependencies of restorable services that need no restored data themselves.
+    dependencies of prepared services that need no restored data themselves.
     """
     services = [one for one in catalogue.plays("main") if one.is_in_inventory(groups or catalogue.services)]
     restorable = [one for one in services if one.has_own_restore]
@@ -77,7 +77,7 @@ def restore_site_text(catalogue: Catalogue, groups: Collection[str], *, plan_onl
             late.add(one.name)
     needed = {"base", "backup_store"}
     for one in reversed(services):
-        if one.name in needed or one in restorable:
+        if one.name in needed or (one in restorable and "prepare" in one.operations):
             needed.update(one.after)
     early = [one for one in services if one.name in needed - late]
     return (

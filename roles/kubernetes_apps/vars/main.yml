@@ -11,4 +11,5 @@ __kubernetes_apps_site_charts: >-
 # The add-ons that other services of the site depend on need no declaration.
 __kubernetes_apps_addons: >-
   {{ ({'pod-metrics': {}} if lookup('holdfast.platform.hosts', 'prometheus') else {})
-     | combine({'traefik': {}} if lookup('holdfast.platform.hosts', 'kubernetes_gateway') else {}, kubernetes_apps_addons) }}
+     | combine({'traefik': {}} if lookup('holdfast.platform.hosts', 'kubernetes_gateway') else {},
+               {'velero': {}} if lookup('holdfast.platform.hosts', 'velero') else {}, kubernetes_apps_addons) }}

@@ -31,7 +31,6 @@ OPTIONS: dict[str, dict[str, Any]] = {
     "csi-driver-nfs": {"server": "10.0.1.60", "share": "/export/a b: #c"},
     "external-secrets": {"namespaces": ["shop", "123"]},
     "external-dns": {"server": "10.0.0.53", "zones": ["a.test", "b.test"], "key_name": "north", "secret": "dns/tsig"},
-    "velero": {"bucket": "velero", "repository_secret": "velero/repository"},
     "istio": {
         "namespaces": {
             "shop": {"allow": ["default"], "plaintext": {"web": {"labels": {"app": "web"}, "ports": [8080]}}},
@@ -51,15 +50,13 @@ OPTIONS: dict[str, dict[str, Any]] = {
 
 _SERVICES = [
     *["etcd", "postgresql", "vault", "object_store", "keycloak", "prometheus"],
-    *["kubernetes_node", "kubernetes", "kubernetes_content", "kubernetes_gateway", "kubernetes_apps"],
+    *["kubernetes_node", "kubernetes", "kubernetes_content", "kubernetes_gateway", "kubernetes_apps", "velero"],
 ]
 _SITE = site(*_SERVICES) | {"backups": False, "ports": {"etcd": {"client": 2479, "peer": 2480}}}
 _VARIABLES = {
     "site_secrets": {
         "vault": {"cert_manager": {"rotation": "dual"}, "external_secrets": {"rotation": "dual"}},
-        "object_store": {"velero": {"rotation": "alternate"}},
         "keycloak": {"argo_cd": {"rotation": "dual"}},
-        "velero": {"repository": {"rotation": "none"}},
         "dns": {"tsig": {"alphabet": "base64", "rotation": "none"}},
         "network": {"bgp": {"rotation": "none"}},
         "git": {"token": {"rotation": "none"}},
@@ -86,7 +83,11 @@ def expand(directory: Path, cases: dict[str, dict[str, Any]]) -> dict[str, Any]:
         "mirror_directory": str(MIRROR),
     }
     tasks = [
-        {"holdfast.platform.secrets": {"extra": "{{ site_secrets }}"}},
+        {
+            "holdfast.platform.secrets": {
+                "extra": "{{ lookup('holdfast.platform.provided', 'site_secrets', site_secrets) }}"
+            }
+        },
         {
             "expand": {"addons": "{{ kubernetes_apps_addons }}"},
             "vars": {"kubernetes_apps_addons": "{{ item }}"},

@@ -53,7 +53,7 @@ ENFORCE = "pod-security.kubernetes.io/enforce"
 UNDECLARED = {
     **{
         name: ({"secret": "shop/other"}, "add shop.other to site_secrets")
-        for name in ("cert-manager", "external-secrets", "velero", "argo-cd")
+        for name in ("cert-manager", "external-secrets", "argo-cd")
     },
     "metallb": ({"layer2": {"x": ["10.0.9.0/28"]}}, "metallb.options.layer2.x: no Kubernetes node is in the zone x"),
 }

@@ -32,7 +32,7 @@ def refusal(name, settings):
 
 def test_each_addon_has_a_template_and_a_valid_example():
     assert {path.name for path in TEMPLATES.iterdir()} == {f"{name}.yml.j2" for name in ADDONS}
-    assert ADDONS.keys() - EXAMPLES.keys() <= {"pod-metrics", "traefik"}
+    assert ADDONS.keys() - EXAMPLES.keys() <= {"pod-metrics", "traefik", "velero"}
     declarations.validate({declarations.ADDONS: EXAMPLES})
 
 
@@ -62,7 +62,6 @@ def test_an_unknown_option_is_refused(name):
         ("cert-manager", ["role"]),
         ("external-secrets", ["namespaces"]),
         ("external-dns", ["server", "zones", "key_name", "secret"]),
-        ("velero", ["bucket", "repository_secret"]),
         ("argo-cd", ["repository", "host", "issuer", "admins"]),
         ("csi-driver-nfs", ["server", "share"]),
     ],
@@ -80,8 +79,6 @@ def test_missing_options_are_named(name, required):
         ("external-secrets", {"namespaces": ["Shop"]}, "namespaces[0]"),
         ("external-dns", {"algorithm": "hmac-md5"}, "algorithm"),
         ("external-dns", {"secret": "tsig"}, "secret"),
-        ("velero", {"keep_days": 0}, "keep_days"),
-        ("velero", {"schedule": "daily"}, "schedule"),
         ("metallb", {"layer2": {"a": ["10.0.1.240"]}}, "layer2.a[0]"),
         ("metallb", {"bgp": {"asn": 1, "addresses": ["10.0.9.0/24"]}}, "bgp.peers"),
         ("argo-cd", {"repository": "https://me:token@git.example.org/apps.git"}, "repository"),

@@ -116,8 +116,12 @@ def test_every_service_is_restored_after_its_dependencies_and_before_it_starts()
         first = ("restore" if service.has_own_restore else "main", service.name)
         assert all(order.index(("main", name)) < order.index(first) for name in service.after), service.name
         if first[0] == "restore":
-            own = [("prepare", service.name), ("plan", ""), first, ("main", service.name)]
-            assert sorted(own, key=order.index) == own
+            steps_before = [("prepare", service.name), ("plan", "")]
+            if "prepare" not in service.operations:  # it restores through its running server
+                steps_before = [("plan", ""), ("main", service.name)]
+            assert sorted([*steps_before, first], key=order.index) == [*steps_before, first]
+            assert ("main", service.name) in order[order.index(first) :]
+            assert "prepare" not in service.operations or ("main", service.name) not in order[: order.index(first)]
     assert ("restore", "keycloak") not in order  # its data comes back with PostgreSQL's
     assert order[-2:] == [("verify", ""), ("finish", "")]
 
