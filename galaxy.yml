@@ -42,6 +42,7 @@ build_ignore:
   - inventories/*/evidence.jsonl*
   - inventories/*/secrets
   - inventories/full
+  - inventories/kubernetes_addons
   - inventories/kubernetes_apps
   - inventories/lab
   - inventories/north

@@ -20,9 +20,14 @@ scenarios:
   kubernetes:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
+  kubernetes_addons:
+    minutes: 40
+    mirror: [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause, seaweedfs]
+    vendor: images
+    command: go micromamba
   kubernetes_apps:
     minutes: 17
-    mirror: [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
+    mirror: [collector, kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
     vendor: charts
     command: go micromamba
   kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}

@@ -19,12 +19,17 @@ from tests.lab.site import MIRROR
 PACKAGES = MIRROR / "vendor"
 #: Services whose packages come from this repository.
 SERVICES = ("kong", "loki")
-#: What is needed instead of a package: the add-ons' charts, and the Gateway API's CRDs.
+#: What is needed instead of a package: the add-ons' charts and images, and the Gateway API's CRDs.
 _FILES = {
     "charts": [
         *(f"charts/{name}-*.tgz" for name in ("traefik", "local-path-provisioner", "kube-state-metrics")),
         "../manifests/*.yaml",
-    ]
+    ],
+    "images": [
+        *(f"charts/{name}-*.tgz" for name in ("local-path-provisioner", "cert-manager", "external-secrets", "velero")),
+        *(f"images/cert-manager-{name}.tar" for name in ("cainjector", "controller", "startupapicheck", "webhook")),
+        *(f"images/{name}.tar" for name in ("external-secrets", "velero", "velero-plugin-for-aws")),
+    ],
 }
 
 

@@ -1,0 +1,1 @@
+../../../kubernetes/group_vars/all/network.yml

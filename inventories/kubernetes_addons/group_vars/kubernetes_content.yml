@@ -1,0 +1,1 @@
+../../kubernetes_apps/group_vars/kubernetes_content.yml

@@ -1,0 +1,1 @@
+../../vault/group_vars/vault.yml
