@@ -1,5 +1,5 @@
 ---
-# A cluster as part of a site: behind nginx, with a registry, PostgreSQL and Prometheus. See docs/services/kubernetes_apps.md.
+# A cluster as part of a site: behind nginx, with a registry, data services, Prometheus and logs. See docs/services/kubernetes_apps.md.
 plugin: holdfast.platform.site
 name: apps
 domain: apps.internal
@@ -24,6 +24,10 @@ pools:
     tier: data
     services: [etcd, postgresql]
     generate: {zones: [a, b, c], per_zone: 1, first: 31}        # data-a1 is 10.89.1.31
+  shared:                                                       # one member each, for the same reason
+    tier: data
+    services: [redis, rabbitmq, elasticsearch, logs]
+    generate: {zones: [c], per_zone: 1, first: 51}              # shared-c1 is 10.89.3.51
   edge:
     tier: edge
     services: [nginx, registry, prometheus]

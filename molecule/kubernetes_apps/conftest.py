@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import http.client
-import json
 import socket
 import ssl
 import threading
@@ -18,10 +17,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-import yaml
-from kubernetes import client, config
 
-from tests.lab.running import ROOT, RunningLab
+from tests.kubernetes_site import Cluster
+from tests.lab.running import RunningLab
 
 NAME = "shop.apps.internal"
 
@@ -37,23 +35,18 @@ class Load:
         return f"{len(self.failures)} of {len(self.responses) + len(self.failures)} requests failed"
 
 
-class Shop:
+class Shop(Cluster):
     def __init__(self, lab: RunningLab) -> None:
-        self.lab, self.tls = lab, ssl.create_default_context(cadata=lab.run("edge-c1", "cat /etc/holdfast/ca.crt"))
-        settings = yaml.safe_load(lab.run("control-c1", "cat /etc/kubernetes/admin.conf"))
-        settings["clusters"][0]["cluster"]["server"] = f"https://{lab.address('control-c1')}:6443"
-        configuration = client.Configuration()
-        config.load_kube_config_from_dict(settings, client_configuration=configuration)
-        configuration.proxy = None
-        self.core = client.CoreV1Api(client.ApiClient(configuration))
+        super().__init__(lab, "control-c1", "edge-c1")
+        self.tls = ssl.create_default_context(cadata=lab.run("edge-c1", "cat /etc/holdfast/ca.crt"))
 
     def connect(self, host: str, port: int, name: str) -> ssl.SSLSocket:
         return self.tls.wrap_socket(socket.create_connection((self.lab.address(host), port), 8), server_hostname=name)
 
-    def request(self, method: str = "GET") -> str:
+    def request(self, method: str = "GET", name: str = NAME) -> str:
         """Send a request through the edge. Raises OSError unless it succeeds."""
-        with closing(http.client.HTTPConnection(NAME)) as connection:
-            connection.sock = self.connect("edge-c1", 443, NAME)
+        with closing(http.client.HTTPConnection(name)) as connection:
+            connection.sock = self.connect("edge-c1", 443, name)
             connection.request(method, "/")
             response = connection.getresponse()
             if response.status != 200:
@@ -89,11 +82,14 @@ class Shop:
         """Return the order numbers in a PostgreSQL member of zone c."""
         return set(self.lab.run("data-c1", "runuser -u postgres -- psql -XAt shop -c 'SELECT id FROM orders'").split())
 
-    def pods(self, namespace: str = "shop") -> list[Any]:
-        return [pod for pod in self.core.list_namespaced_pod(namespace).items if not pod.metadata.deletion_timestamp]
+    def cached(self) -> set[str]:
+        """Return the order numbers in Redis."""
+        client = f"redis-cli --tls --cacert /etc/holdfast/ca.crt -h {self.lab.address('shared-c1')} --user shop_app"
+        command = f"read -r REDISCLI_AUTH; export REDISCLI_AUTH; {client} smembers shop:orders"
+        return set(self.lab.run("shared-c1", command, f"{self.lab.secret('redis/shop_app')}\n").split())
 
-    def deploy(self, tags: str, *options: str, **variables: object) -> Any:
-        return self.lab.play(ROOT / "playbooks/site.yml", "--tags", tags, "-e", json.dumps(variables), *options)
+    def pods(self, namespace: str = "shop") -> list[Any]:
+        return super().pods(namespace)
 
 
 @pytest.fixture(scope="session")

@@ -18,7 +18,7 @@ from tests.lab.site import MIRROR
 IMAGES = MIRROR / "lab-images"
 TRAEFIK = "3.7.1"
 #: One base for all images: the example application is in Python, and the provisioner's helper is a shell script.
-PACKAGES = ("coreutils", "dash", "python3-psycopg2")
+PACKAGES = ("coreutils", "dash", "python3-pika", "python3-psycopg2", "python3-redis")
 
 
 def helm() -> Path:

@@ -23,13 +23,14 @@ def test_a_rotation_fails_no_request(shop: Shop) -> None:
 
     old_user, old_pods = user(), {pod.metadata.name for pod in shop.pods()}
     with shop.load("POST") as load:
-        Holdfast(shop.lab)("rotate", "postgresql/shop_app", "--yes")
+        Holdfast(shop.lab)("rotate", "postgresql/shop_app,rabbitmq/shop_app,redis/shop_app", "--yes")
         time.sleep(3)  # with the old password revoked
     print(f"rotation: {load}")
     assert load.failures == []
     assert {old_user, user()} == {"shop_app_a", "shop_app_b"}
     assert old_pods.isdisjoint(pod.metadata.name for pod in shop.pods())
     eventually(lambda: set(load.responses) <= shop.orders(), 30, "all orders are stored")
+    assert set(load.responses) <= shop.cached()
     assert_unchanged(shop.deploy("kubernetes_apps"))
 
 

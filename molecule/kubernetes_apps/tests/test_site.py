@@ -5,16 +5,52 @@
 
 from __future__ import annotations
 
-import json
 import shlex
+from contextlib import suppress
+
+from kubernetes import client
 
 from molecule.kubernetes_apps.conftest import Shop
+from tests.logs import Logs
+from tests.operating import Holdfast
 from tests.waiting import eventually
 
 
-def test_an_order_through_the_edge_is_stored_in_postgresql(shop: Shop) -> None:
+def test_an_order_through_the_edge_reaches_what_the_namespace_asked_for(shop: Shop) -> None:
     number = shop.request("POST")
     eventually(lambda: number in shop.orders(), 30, "the order is replicated")
+    assert number in shop.cached()
+    queues = "rabbitmqctl -q list_queues --no-table-headers -p shop name messages"
+    eventually(lambda: shop.lab.run("shared-c1", queues).split() == ["orders", "1"], 30, "the order is queued")
+
+
+def test_connect_knows_the_created_database_and_user(shop: Shop) -> None:
+    settings = Holdfast(shop.lab).json("connect", "postgresql", "--user", "shop_app")
+    assert (settings["user"], settings["settings"]["databases"]) == ("shop_app_a", ["shop"])
+
+
+def test_an_ingress_is_served_through_the_edge(shop: Shop) -> None:
+    backend = {"service": {"name": "shop", "port": {"number": 80}}}
+    rule = {"host": "old.apps.internal", "http": {"paths": [{"path": "/", "pathType": "Prefix", "backend": backend}]}}
+    client.NetworkingV1Api(shop.api).create_namespaced_ingress(
+        "shop", {"metadata": {"name": "old"}, "spec": {"rules": [rule]}}
+    )
+
+    def response() -> str:
+        with suppress(OSError):
+            return shop.request(name="old.apps.internal")
+        return ""
+
+    assert eventually(response, 30, "the Ingress is served") in {pod.metadata.name for pod in shop.pods()}
+
+
+def test_the_logs_of_pods_and_the_audit_log_reach_the_log_store(shop: Shop) -> None:
+    logs = Logs(shop.lab)
+    record = logs.wait_for_record(f"stored order {shop.request('POST')}")
+    assert (record["namespace"], record["service"]) == ("shop", "shop")
+    assert record["pod"] in {pod.metadata.name for pod in shop.pods()}
+    events = eventually(lambda: logs.audit_events("kubernetes-admin"), 60, "the audit log has events")
+    assert {(event["host"], event["tier"]) for event in events} == {("control-c1", "audit")}
 
 
 def test_the_edge_reaches_the_pod_of_each_zone(shop: Shop) -> None:
@@ -43,16 +79,9 @@ def test_the_namespace_reaches_only_the_ports_of_its_service(shop: Shop) -> None
     assert not connects(6432, from_pod=True)
 
 
-def query(shop: Shop, expression: str) -> list[dict[str, str]]:
-    """Return the labels of each series in the site's Prometheus."""
-    server = f"--http.config.file=/etc/holdfast/prometheus/client.yml https://{shop.lab.address('edge-c1')}:9090"
-    series = shop.lab.run("edge-c1", f"promtool query instant -o json {server} {shlex.quote(expression)}")
-    return [one["metric"] for one in json.loads(series)]
-
-
 def test_prometheus_scrapes_the_pods(shop: Shop) -> None:
     def scraped(metric: str) -> set[str]:
-        return {labels["pod"] for labels in query(shop, metric)}
+        return {labels["pod"] for labels in shop.query(metric)}
 
     for metric, namespace in {"shop_orders_total": "shop", "traefik_config_reloads_total": "traefik"}.items():
         expected = {pod.metadata.name for pod in shop.pods(namespace)}
@@ -95,7 +124,7 @@ def test_a_claim_without_a_provisioner_raises_the_alert(shop: Shop) -> None:
     shop.core.create_namespaced_persistent_volume_claim("shop", {"metadata": {"name": "stuck"}, "spec": claim})
     try:
         alert = 'ALERTS{alertname="VolumeClaimUnbound", exported_namespace="shop", persistentvolumeclaim="stuck"}'
-        eventually(lambda: len(query(shop, alert)) == 1, 120, "the alert is pending")
+        eventually(lambda: len(shop.query(alert)) == 1, 120, "the alert is pending")
     finally:
         shop.core.delete_namespaced_persistent_volume_claim("stuck", "shop")
-    assert query(shop, 'ALERTS{service="kubernetes_apps", alertname="MetricsMissing"}') == []
+    assert shop.query('ALERTS{service="kubernetes_apps", alertname="MetricsMissing"}') == []

@@ -1,13 +1,8 @@
 ---
-# The example application: its database, its way in from the edge, and its release.
-postgresql_databases: {shop: {}}
-postgresql_roles:
-  shop_app: {secret: postgresql/shop_app, member_of: [shop], settings: {role: shop}}
-site_secrets:
-  postgresql: {shop_app: {rotation: alternate}}
-
+# The example application: its way in from the edge, what it needs, and its release.
 nginx_sites:
   shop: {paths: {/: {service: kubernetes_gateway}}}
+  old: {paths: {/: {service: kubernetes_gateway}}}      # for an Ingress
 
 kubernetes_content_namespaces:
   shop:
@@ -15,7 +10,9 @@ kubernetes_content_namespaces:
       web: {podSelector: {matchLabels: {app: shop}}, ingress: [{ports: [{port: 8080}]}]}
 
 kubernetes_apps_credentials:
-  - {namespace: shop, name: database, secret: postgresql/shop_app, database: shop}
+  - {namespace: shop, name: database, create: postgresql/shop}
+  - {namespace: shop, name: cache, create: redis/shop}
+  - {namespace: shop, name: queue, create: rabbitmq/shop}
 
 kubernetes_apps_releases:
   shop:

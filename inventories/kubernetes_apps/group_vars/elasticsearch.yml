@@ -1,0 +1,1 @@
+../../logs/group_vars/elasticsearch.yml
