@@ -35,6 +35,9 @@ class Lab:
         """Return the variables of every host of the lab's site, or of that site's standby."""
         known_hosts = shlex.quote(str(self.directory / "known_hosts"))
         options = f"-o UserKnownHostsFile={known_hosts} -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes"
+        if not self.state:  # other machines may have the declared addresses
+            refusal = f"ProxyCommand=sh -c 'echo the lab {self.name} is not running, see HOLDFAST_LAB >&2; exit 1'"
+            options += f" -o {shlex.quote(refusal)}"
         optional = {"lab_packages_proxy": self.state.get("packages_proxy"), "site_offsite": self.state.get("offsite")}
         return {
             "lab_name": self.name,

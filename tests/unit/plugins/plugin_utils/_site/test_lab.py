@@ -6,6 +6,10 @@
 from __future__ import annotations
 
 import json
+import shlex
+import shutil
+import socket
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -40,21 +44,19 @@ def test_invalid_lab_name_is_rejected(name: str) -> None:
 @pytest.mark.parametrize(
     ("state", "proxy"),
     [
-        (None, None),
         ({"network": "10.78.0.0/16"}, None),
         ({"network": "10.78.0.0/16", "packages_proxy": None}, None),
         ({"network": "10.78.0.0/16", "packages_proxy": "http://192.0.2.1:3142"}, "http://192.0.2.1:3142"),
     ],
 )
 def test_lab_variables_come_from_its_directory_and_state(
-    tmp_path: Path, state: dict[str, Any] | None, proxy: str | None
+    tmp_path: Path, state: dict[str, Any], proxy: str | None
 ) -> None:
     home = tmp_path / "a lab's home"
     (home / "two").mkdir(parents=True)
-    if state is not None:
-        (home / "two" / "lab.json").write_text(json.dumps(state), encoding="utf-8")
+    (home / "two" / "lab.json").write_text(json.dumps(state), encoding="utf-8")
     lab = site_lab.find({"HOLDFAST_LAB": "two", "HOLDFAST_LAB_HOME": str(home)})
-    assert lab.state == (state or {})
+    assert lab.state == state
     variables = lab.variables()
     assert variables.pop("lab_packages_proxy", None) == proxy
     assert variables == {
@@ -66,6 +68,18 @@ def test_lab_variables_come_from_its_directory_and_state(
         "secrets_dir": f"{home}/two/secrets",
         "secrets_vault_password_file": f"{home}/two/vault-password",
     }
+
+
+@pytest.mark.skipif(not shutil.which("ssh"), reason="needs ssh")
+def test_ssh_connects_to_no_host_of_a_lab_that_is_not_running(tmp_path: Path) -> None:
+    options = site_lab.find({"HOLDFAST_LAB_HOME": str(tmp_path)}).variables()["ansible_ssh_extra_args"]
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        argv = ["ssh", *shlex.split(options), "-p", str(server.getsockname()[1]), "127.0.0.1"]
+        run = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
+        server.setblocking(False)  # noqa: FBT003
+        with pytest.raises(BlockingIOError):
+            server.accept()
+    assert "the lab holdfast is not running" in run.stderr
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", '"lab"'])
