@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import re
 import ssl
 import time
 
@@ -15,6 +16,13 @@ from molecule.kubernetes_apps.conftest import Shop
 from tests.operating import Holdfast
 from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
+
+ADMIN = "lookup('holdfast.platform.user', 'registry/admin', 'holdfast')"
+PUSH = """set -e; cd $(mktemp -d); export HOME=$PWD SSL_CERT_FILE=/etc/holdfast/ca.crt; mkdir -p tiny/templates
+printf 'apiVersion: v2\\nname: tiny\\nversion: 1.0.0\\n' > tiny/Chart.yaml
+printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: tiny\\n' > tiny/templates/tiny.yaml
+helm registry login {registry} --username {user} --password-stdin; helm package tiny
+helm push tiny-1.0.0.tgz oci://{registry}/private 2>&1"""
 
 
 def test_a_rotation_fails_no_request(shop: Shop) -> None:
@@ -47,6 +55,21 @@ def test_an_upgrade_to_a_missing_image_is_explained_and_rolled_back(shop: Shop) 
     assert load.failures == []
     assert {pod.metadata.name for pod in shop.pods()} == pods
     Holdfast(shop.lab)("verify", "kubernetes_apps")
+
+
+def test_a_chart_is_pulled_by_digest_from_a_registry_with_a_login(shop: Shop) -> None:
+    registry, user = "registry.apps.internal:5044", shop.lab.evaluate(ADMIN)
+    output = shop.lab.run("control-c1", PUSH.format(registry=registry, user=user), shop.lab.secret("registry/admin"))
+    digest = re.findall(r"Digest: (\S+)", output)[0]
+    password = "{{ lookup('holdfast.platform.secret', 'registry/admin') }}"
+    release = {"chart": f"oci://{registry}/private/tiny", "digest": digest, "username": user, "password": password}
+    declared = shop.lab.evaluate("kubernetes_apps_releases")
+
+    for wrong in ({"password": "not the password"}, {"digest": f"sha256:{'0' * 64}"}):
+        run = shop.deploy("kubernetes_apps", kubernetes_apps_releases=declared | {"tiny": release | wrong})
+        assert "kubernetes_apps_releases.tiny: cannot download the chart" in " ".join(run.stdout.split())
+    assert_succeeded(shop.deploy("kubernetes_apps", kubernetes_apps_releases=declared | {"tiny": release}))
+    assert shop.core.read_namespaced_config_map("tiny", "tiny")
 
 
 def test_the_gateway_serves_a_renewed_certificate_without_a_restart(shop: Shop) -> None:
