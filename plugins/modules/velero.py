@@ -20,7 +20,7 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: partial
-    description: A restore reports its backup and its claims. A backup and a drill do nothing.
+    description: A restore reports its backup and its claims. The other changes are only reported.
   diff_mode:
     support: none
     description: There is no diff.
@@ -31,17 +31,21 @@ options:
       - V(backup) runs each schedule now.
       - V(drill) restores the latest backup of each location into a temporary namespace.
       - V(restore) stops the pods that use the backed-up claims, and gives each claim a new volume with its files.
+      - V(relocate) lets O(location) start over below O(prefix).
     type: str
-    choices: [verify, backup, drill, restore]
+    choices: [verify, backup, drill, restore, relocate]
     required: true
   backup:
     description: The backup to restore, by name or as the latest before a time. The default is the latest.
     type: str
     default: ""
   location:
-    description: Restore only from this storage location.
+    description: The storage location to relocate, or the only one to restore from.
     type: str
     default: ""
+  prefix:
+    description: The location's new prefix in its bucket.
+    type: str
   namespaces:
     description: Restore only the claims of these namespaces.
     type: list
@@ -65,11 +69,11 @@ RETURN = r"""
 statistics:
   description: The metrics for the audit log.
   type: dict
-  returned: unless O(operation=verify)
+  returned: after a backup, a drill or a restore
 summary:
   description: The result as text.
   type: str
-  returned: unless O(operation=verify)
+  returned: after a backup, a drill or a restore
 """
 
 import time
@@ -138,6 +142,8 @@ def _restore(client: Client, module: AnsibleModule) -> dict[str, Any]:
         with Lease(client, LOCK).held():
             planned = plan()
             size = restore.run(client, planned, params["timeout"])
+        for reason in restore.unready(client, planned):
+            module.warn(f"not ready after the restore: {reason}")
     backup, kept = planned.backup, sorted(filter(None, planned.replaced.values()))
     statistics = {"copy": backup.id, "repository": backup.repository, "volumes": len(planned.volumes), "bytes": size}
     statistics |= {"rpo_seconds": round(started - backup.time, 1), "seconds": round(time.time() - started, 1)}
@@ -146,17 +152,25 @@ def _restore(client: Client, module: AnsibleModule) -> dict[str, Any]:
     return {"changed": bool(planned.volumes), "statistics": statistics, "summary": summary}
 
 
+def _relocate(client: Client, module: AnsibleModule) -> dict[str, Any]:
+    return {
+        "changed": module.check_mode or backups.relocate(client, module.params["location"], module.params["prefix"])
+    }
+
+
 def main() -> None:
-    operations = {"verify": _verify, "backup": _backup, "drill": _drill, "restore": _restore}
+    operations = {"verify": _verify, "backup": _backup, "drill": _drill, "restore": _restore, "relocate": _relocate}
     module = AnsibleModule(
         argument_spec={
             **kube.ARGUMENTS,
             "operation": {"type": "str", "choices": list(operations), "required": True},
             "backup": {"type": "str", "default": ""},
             "location": {"type": "str", "default": ""},
+            "prefix": {"type": "str"},
             "namespaces": {"type": "list", "elements": "str", "default": []},
             "timeout": {"type": "int", "default": 14400},
         },
+        required_if=[("operation", "relocate", ["prefix"])],
         supports_check_mode=True,
     )
     try:

@@ -24,3 +24,4 @@ def test_one_command_brings_back_the_cluster_and_its_volumes(site: Site) -> None
     assert restored.files() == files
     assert restored.certificate("restored")["tls.crt"]
     restored.holdfast("backup", "velero")
+    restored.holdfast("verify", "kubernetes_apps,velero")

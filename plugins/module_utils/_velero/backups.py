@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take, list, check and select Velero's backups."""
+"""Take, list, check, select and relocate Velero's backups."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .._backup.repository import Backup, Repository
 from .._backup.restic import StoredBackup
 from .._host.run import Failed
 from .._host.wait import until
-from .._kubernetes.client import Client, Object, parse_timestamp
+from .._kubernetes.client import MERGE, Client, Object, parse_timestamp
 from . import resources
 from .resources import BACKUP, COMPLETED, SCHEDULE, items, status
 
@@ -69,7 +69,7 @@ def repositories(client: Client) -> list[Repository]:
 def problems(client: Client, seconds: float) -> list[str]:
     """Return what is wrong with the locations and their latest backups. seconds: how long a location may be down."""
     found = until(lambda: [f"{one.name}: {one.error}" for one in repositories(client) if one.error], seconds, pause=2)
-    backups = sorted(items(client, "backups"), key=lambda one: status(one).get("startTimestamp", ""))
+    backups = sorted(items(client, "backups"), key=_started)
     for name, schedule in _schedules(client).items():
         own = [one for one in backups if one["metadata"].get("labels", {}).get(SCHEDULE) == name]
         ended = [one for one in own if status(one).get("phase") in (COMPLETED, *resources.FAILED)]
@@ -81,6 +81,11 @@ def problems(client: Client, seconds: float) -> list[str]:
     return found
 
 
+def _started(backup: Object) -> str:
+    """Return when a backup began. An invalid one never did, and one from a bucket is older than its object."""
+    return str(status(backup).get("startTimestamp") or backup["metadata"]["creationTimestamp"])
+
+
 def _explain(client: Client, backup: Object) -> str:
     name = backup["metadata"]["name"]
     causes = [
@@ -90,6 +95,17 @@ def _explain(client: Client, backup: Object) -> str:
     ]
     hint = f"see `kubectl -n {resources.NAMESPACE} logs deployment/velero`"
     return "; ".join([f"backup {name} is {resources.failure(backup)}", *(causes or [hint])])
+
+
+def relocate(client: Client, location: str, prefix: str) -> bool:
+    """Start a location over below another prefix, and delete nothing in its bucket. Return whether that is a change."""
+    path = f"{resources.API}/backupstoragelocations/{location}"
+    if client.request("GET", path)["spec"]["objectStorage"].get("prefix") == prefix:
+        return False
+    client.request(
+        "PATCH", path, {"spec": {"objectStorage": {"prefix": prefix}}}, MERGE, fieldManager="holdfast-velero"
+    )
+    return True
 
 
 def take(client: Client, seconds: float) -> list[StoredBackup]:

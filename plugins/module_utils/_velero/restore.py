@@ -11,12 +11,13 @@ from dataclasses import dataclass
 from .._backup.restic import StoredBackup
 from .._host.run import Failed
 from .._kubernetes import client as kube
+from .._kubernetes.apply import wait_until_ready
 from .._kubernetes.client import Client, Object
 from . import backups, barrier, files, resources
 from .backups import Volume
 
-#: Seconds for the applications to shut down.
-STOP_TIMEOUT = 900
+#: Seconds for the applications to shut down, and to start again.
+STOP_TIMEOUT, START_TIMEOUT = 900, 300
 
 
 @dataclass(frozen=True)
@@ -104,3 +105,14 @@ def run(client: Client, planned: Plan, seconds: float) -> int:
         raise Failed(f"{error}. The claims' pods stay stopped until a rerun completes the restore") from error
     barrier.lower(client, volumes)
     return size
+
+
+def unready(client: Client, planned: Plan) -> list[str]:
+    """Wait for the workloads of the restored namespaces, and return why any is still not ready."""
+    workloads = [
+        {**workload, "apiVersion": "apps/v1", "kind": kind}
+        for namespace in sorted({one.namespace for one in planned.volumes})
+        for kind in ("Deployment", "StatefulSet", "DaemonSet")
+        for workload in client.items(f"/apis/apps/v1/namespaces/{namespace}/{kind.lower()}s")
+    ]
+    return wait_until_ready(client, workloads, START_TIMEOUT)

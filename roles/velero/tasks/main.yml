@@ -16,3 +16,12 @@
     objects: "{{ __velero_objects }}"
     wait: 0
   run_once: true
+
+# The object store of a restored site lists the old objects, but has lost their contents.
+- name: Start a new repository after the loss of the site
+  holdfast.platform.velero:
+    operation: relocate
+    location: default
+    prefix: restored-{{ site_restore_planned.journal.started | int }}
+  when: site_restore_planned.journal is defined
+  run_once: true
