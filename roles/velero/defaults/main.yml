@@ -10,6 +10,9 @@ velero_keep: 30d
 # Whether the volumes are also backed up to `site_offsite`, which the restore of a whole site needs. Files are encrypted, but pod specifications are not.
 velero_offsite: false
 
+# The checksum that Velero sends with its uploads to `site_offsite`. Amazon S3 needs one with object lock. Empty for a provider that rejects it.
+velero_offsite_checksum: CRC32
+
 # How long one backup, or the restore of one volume, may take.
 velero_timeout: 4h
 

@@ -20,6 +20,12 @@ argument_specs:
           are encrypted, but pod specifications are not.
         type: bool
         default: false
+      velero_offsite_checksum:
+        description: The checksum that Velero sends with its uploads to `site_offsite`. Amazon S3 needs one with object lock. Empty for a provider that
+          rejects it.
+        type: str
+        choices: ["", CRC32, CRC32C, SHA1, SHA256]
+        default: CRC32
       velero_timeout:
         description: How long one backup, or the restore of one volume, may take.
         type: raw

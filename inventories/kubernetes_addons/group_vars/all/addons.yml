@@ -23,6 +23,7 @@ vault_approles:
 
 # For Velero.
 velero_offsite: "{{ site_offsite | default({}) | length > 0 }}"
+velero_offsite_checksum: ""          # the lab's bucket rejects it
 postgresql_databases: {object_store: {}}
 postgresql_roles:
   object_store_app: {secret: object_store/database, member_of: [object_store], settings: {role: object_store}}
