@@ -27,7 +27,7 @@ def volumes(site: Site) -> dict[str, str]:
 
 
 def test_a_drill_without_a_backup_fails(site: Site) -> None:
-    assert "no reachable repository has a backup" in words(site.holdfast("drill", "velero", code=1))
+    assert "no reachable repository has a backup" in words(site.holdfast("drill", "velero", code=2))
 
 
 def test_a_backup_reaches_both_repositories_and_skips_scratch_space(site: Site) -> None:
@@ -52,13 +52,13 @@ def test_a_drill_downloads_every_volume_and_touches_no_application(site: Site) -
 def test_a_restore_is_refused_before_anything_changes(site: Site) -> None:
     before = volumes(site)
     assert "has no volume in shop" in words(
-        site.holdfast("restore", "velero", "--yes", "-e", "velero_restore_namespaces=shop", code=1)
+        site.holdfast("restore", "velero", "--yes", "-e", "velero_restore_namespaces=shop", code=2)
     )
     spec = site.pods("uploads")[0].spec
     site.core.create_namespaced_pod("uploads", {"metadata": {"name": "manual"}, "spec": spec})
     try:
         assert "no controller would recreate uploads/pods/manual" in words(
-            site.holdfast("restore", "velero", "--yes", code=1)
+            site.holdfast("restore", "velero", "--yes", code=2)
         )
     finally:
         site.core.delete_namespaced_pod("manual", "uploads")
@@ -69,7 +69,7 @@ def test_a_failed_restore_keeps_the_applications_stopped_and_a_rerun_completes_i
     files, before = site.files(), volumes(site)
     for namespace in WORKLOADS:
         site.shell(namespace, "rm large; echo damaged > small; touch newer")
-    output = site.holdfast("restore", "velero", "--yes", "-e", "velero_timeout=1s", code=1)
+    output = site.holdfast("restore", "velero", "--yes", "-e", "velero_timeout=1s", code=2)
     assert "pods stay stopped" in words(output)
     volume = {"name": "data", "persistentVolumeClaim": {"claimName": "uploads"}}
     pod = {
@@ -78,7 +78,7 @@ def test_a_failed_restore_keeps_the_applications_stopped_and_a_rerun_completes_i
     }
     with pytest.raises(ApiException, match="has not finished this volume"):
         site.core.create_namespaced_pod("uploads", pod)
-    assert "is unfinished" in words(site.holdfast("verify", "velero", code=1))
+    assert "is unfinished" in words(site.holdfast("verify", "velero", code=2))
 
     site.holdfast("restore", "velero", "--yes")
 
@@ -96,8 +96,8 @@ def test_a_failed_backup_is_explained_and_raises_the_alert(site: Site) -> None:
     hook = {"pre.hook.backup.velero.io/command": '["false"]'}
     site.core.patch_namespaced_pod("notes-0", "notes", {"metadata": {"annotations": hook}})
     try:
-        assert "is PartiallyFailed" in words(site.holdfast("backup", "velero", code=1))
+        assert "is PartiallyFailed" in words(site.holdfast("backup", "velero", code=2))
     finally:
         site.core.patch_namespaced_pod("notes-0", "notes", {"metadata": {"annotations": dict.fromkeys(hook)}})
-    assert "is PartiallyFailed" in words(site.holdfast("verify", "velero", code=1))
+    assert "is PartiallyFailed" in words(site.holdfast("verify", "velero", code=2))
     eventually(lambda: len(site.query('ALERTS{alertname="VeleroBackupFailed"}')) == 2, 150, "both schedules alert")
