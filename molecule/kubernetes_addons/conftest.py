@@ -24,9 +24,9 @@ WORKLOADS = {"notes": "statefulset/notes", "uploads": "deployment/uploads"}
 
 class Site(Cluster):
     def __init__(self, lab: RunningLab) -> None:
-        super().__init__(lab, "control-a1", "watch-a1")
+        super().__init__(lab, "control-a1", "watch-c1")
         self.holdfast, self.custom = Holdfast(lab), client.CustomObjectsApi(self.api)
-        self.ca = lab.run("watch-a1", "cat /etc/holdfast/ca.crt")
+        self.ca = lab.run("watch-c1", "cat /etc/holdfast/ca.crt")
 
     def create(self, api: str, kind: str, namespace: str, name: str, spec: dict[str, Any]) -> None:
         body = {"apiVersion": api, "kind": kind, "metadata": {"name": name}, "spec": spec}

@@ -1,5 +1,5 @@
 ---
-# cert-manager, External Secrets and Velero on three control plane nodes: rotations, a drill, a restore, and the loss of all hosts.
+# cert-manager, External Secrets and Velero: rotations, a drill, a restore, and the loss of all hosts.
 scenario:
   name: kubernetes_addons
   test_sequence:

@@ -87,7 +87,7 @@ def test_a_failed_restore_keeps_the_applications_stopped_and_a_rerun_completes_i
     for namespace, name in before.items():
         assert volumes(site)[namespace] != name
         previous = site.core.read_persistent_volume(name).spec.local.path
-        assert site.lab.run("application-a1", f"cat {previous}/small") == "damaged\n"
+        assert site.lab.run("application-b1", f"cat {previous}/small") == "damaged\n"
     site.holdfast("verify", "kubernetes_apps,velero")
     assert_unchanged(site.deploy("kubernetes_apps,velero"))
 

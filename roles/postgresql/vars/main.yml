@@ -302,7 +302,8 @@ __postgresql_drill_member_vars: "{{ hostvars[postgresql_members | map(attribute=
 # The cluster's current roles, and those that must be able to log in with a password.
 __postgresql_drill_accounts: >-
   {{ lookup('holdfast.platform.accounts', 'postgresql',
-            lookup('holdfast.platform.provided', 'postgresql_roles', __postgresql_drill_member_vars.postgresql_roles | default({})) | combine(__postgresql_roles)) }}
+            lookup('holdfast.platform.provided', 'postgresql_roles', __postgresql_drill_member_vars.postgresql_roles | default({}))
+            | combine(__postgresql_roles)) }}
 __postgresql_drill_secret: >-
   {{ __postgresql_drill_accounts | dict2items | selectattr('value.password', 'defined')
   | rejectattr('value.password', 'match', 'SCRAM-SHA-256[$]') }}
