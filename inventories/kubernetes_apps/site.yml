@@ -22,11 +22,11 @@ pools:
     generate: {zones: [a, b], per_zone: 1, first: 21}           # application-a1 is 10.89.1.21
   data:
     tier: data
-    services: [etcd, postgresql]
+    services: [etcd, postgresql, redis]
     generate: {zones: [a, b, c], per_zone: 1, first: 31}        # data-a1 is 10.89.1.31
   shared:                                                       # one member each, for the same reason
     tier: data
-    services: [redis, rabbitmq, elasticsearch, logs]
+    services: [rabbitmq, elasticsearch, logs]
     generate: {zones: [c], per_zone: 1, first: 51}              # shared-c1 is 10.89.3.51
   edge:
     tier: edge

@@ -84,9 +84,9 @@ class Shop(Cluster):
 
     def cached(self) -> set[str]:
         """Return the order numbers in Redis."""
-        client = f"redis-cli --tls --cacert /etc/holdfast/ca.crt -h {self.lab.address('shared-c1')} --user shop_app"
+        client = f"redis-cli --tls --cacert /etc/holdfast/ca.crt -h {self.lab.address('data-c1')} --user shop_app"
         command = f"read -r REDISCLI_AUTH; export REDISCLI_AUTH; {client} smembers shop:orders"
-        return set(self.lab.run("shared-c1", command, f"{self.lab.secret('redis/shop_app')}\n").split())
+        return set(self.lab.run("data-c1", command, f"{self.lab.secret('redis/shop_app')}\n").split())
 
     def pods(self, namespace: str = "shop") -> list[Any]:
         return super().pods(namespace)

@@ -19,7 +19,7 @@ from tests.waiting import eventually
 def test_an_order_through_the_edge_reaches_what_the_namespace_asked_for(shop: Shop) -> None:
     number = shop.request("POST")
     eventually(lambda: number in shop.orders(), 30, "the order is replicated")
-    assert number in shop.cached()
+    eventually(lambda: number in shop.cached(), 30, "the order is cached")
     queues = "rabbitmqctl -q list_queues --no-table-headers -p shop name messages"
     eventually(lambda: shop.lab.run("shared-c1", queues).split() == ["orders", "1"], 30, "the order is queued")
 

@@ -34,6 +34,7 @@ def count(number: str) -> None:
     """Add an order to a set on the Redis primary."""
     cache = settings("CACHE_")
     login = {"username": cache["username"], "password": cache["password"], "ssl": True, "ssl_ca_certs": CA}
+    login["socket_connect_timeout"] = 2
     addresses = [(address, int(cache["sentinel_port"])) for address in cache["addresses"].split(",")]
     sentinel = redis.Sentinel(addresses, sentinel_kwargs=login, **login)
     sentinel.master_for(cache["sentinel_master"]).sadd(f"{cache['prefix']}orders", number)

@@ -1,0 +1,2 @@
+---
+logs_replicas: 0      # Elasticsearch has one member
