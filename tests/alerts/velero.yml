@@ -1,16 +1,27 @@
 ---
 rule_files: [../../roles/velero/meta/alerts.yml]
-evaluation_interval: 1m
+evaluation_interval: 5m
 tests:
-  # A failed manual backup has no schedule, and makes no alert.
-  - interval: 1m
+  # One schedule fails until a later success, and the other before any. A manual backup has no schedule, and makes no alert.
+  - interval: 30s
     input_series:
-      - {series: 'velero_backup_last_status{namespace="velero", schedule="default"}', values: 1x4 0x5}
-      - {series: 'velero_backup_last_status{namespace="velero", schedule="offsite"}', values: 1x10}
-      - {series: 'velero_backup_last_status{namespace="velero"}', values: 0x10}
+      - {series: 'velero_backup_partial_failure_total{namespace="velero", schedule="default"}', values: 0x9 1x60}
+      - {series: 'velero_backup_last_successful_timestamp{namespace="velero", schedule="default"}', values: 100x39 1200x30}
+      - {series: 'velero_backup_failure_total{namespace="velero", schedule="offsite"}', values: 0x43 1x26}
+      - {series: 'velero_backup_attempt_total{namespace="velero", schedule="offsite"}', values: 0x43 1x26}
+      - {series: 'velero_backup_failure_total{namespace="velero"}', values: 0x9 1x60}
+      - {series: 'velero_backup_attempt_total{namespace="velero"}', values: 0x9 1x60}
     alert_rule_test:
       - {eval_time: 4m, alertname: VeleroBackupFailed, exp_alerts: []}
-      - eval_time: 6m
+      - {eval_time: 21m, alertname: VeleroBackupFailed, exp_alerts: []}
+      - eval_time: 30m
+        alertname: VeleroBackupFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, service: velero, schedule: offsite}
+            exp_annotations:
+              summary: The last backup of Velero's schedule offsite failed
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#velerobackupfailed
+      - eval_time: 19m
         alertname: VeleroBackupFailed
         exp_alerts:
           - exp_labels: {severity: warning, service: velero, schedule: default}

@@ -3,9 +3,17 @@ groups:
   - name: holdfast/velero/slow
     interval: 1m
     rules:
-      # Velero resets the status when it restarts.
+      # A failure counter rose after the last success. The subquery sees that for up to two minutes. Velero resets velero_backup_last_status every minute.
       - alert: VeleroBackupFailed
-        expr: min by (schedule) (velero_backup_last_status{namespace="velero", schedule!=""}) == 0
+        expr: |
+          max by (schedule) (max_over_time(timestamp(
+            changes(velero_backup_failure_total{namespace="velero", schedule!=""}[2m]) > 0
+            or changes(velero_backup_partial_failure_total{namespace="velero", schedule!=""}[2m]) > 0
+            or changes(velero_backup_validation_failure_total{namespace="velero", schedule!=""}[2m]) > 0
+          )[30h:30s])) - 60
+          > on (schedule) max by (schedule) (
+            velero_backup_last_successful_timestamp{namespace="velero"} or 0 * velero_backup_attempt_total{namespace="velero"}
+          )
         labels: {severity: warning, service: velero}
         annotations:
           summary: "The last backup of Velero's schedule {{ $labels.schedule }} failed"
