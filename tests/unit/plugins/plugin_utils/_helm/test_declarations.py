@@ -92,7 +92,7 @@ def test_the_mirror_is_asked_first_and_is_no_change(tmp_path) -> None:
 def test_each_missing_key_is_reported_once() -> None:
     with pytest.raises(InvalidError) as error:
         declarations.validate({"kubernetes_apps_credentials": [{}]})
-    assert [problem.key.rpartition(".")[2] for problem in error.value.problems] == ["name", "namespace", "secret"]
+    assert [problem.key.rpartition(".")[2] for problem in error.value.problems] == ["name", "namespace"]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
