@@ -21,7 +21,6 @@ scenarios:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_addons:
-    minutes: 40
     mirror: [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause, seaweedfs]
     vendor: images
     command: go micromamba
