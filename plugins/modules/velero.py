@@ -20,7 +20,8 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: partial
-    description: A restore reports its backup and its claims. The other changes are only reported.
+    description: Changes nothing in check mode.
+    details: A restore reports its backup and its claims. A drill is skipped, and the other operations report a change.
   diff_mode:
     support: none
     description: There is no diff.
