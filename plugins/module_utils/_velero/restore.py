@@ -22,11 +22,10 @@ STOP_TIMEOUT, START_TIMEOUT = 900, 300
 
 @dataclass(frozen=True)
 class Plan:
-    """A restore. pods: the paths of those that use the claims. replaced: the path of each claim's current volume."""
+    """A restore. replaced: the name of each claim's current volume, by the claim's path."""
 
     backup: StoredBackup
     volumes: Sequence[Volume]
-    pods: Sequence[str]
     replaced: dict[str, str]
     warnings: Sequence[str]
 
@@ -72,7 +71,7 @@ def plan(client: Client, wanted: str, location: str, namespaces: Collection[str]
             warnings.append(f"{volume} has a static volume: its files are overwritten, and newer files stay")
         else:
             replaced[_claim_path(volume)] = name if live else ""
-    return Plan(backup, volumes, list(pods), replaced, warnings)
+    return Plan(backup, volumes, replaced, warnings)
 
 
 def run(client: Client, planned: Plan, seconds: float) -> int:
