@@ -216,7 +216,8 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
         else:
             kubernetes_kubeadm.clear_pod_network()
             member.check_version(kubeadm.version, params["cluster_version"])
-            kubeadm.join(params["identity"] or {"token": params["token"]}, params["server"], ca)
+            user = params["identity"] or {"token": params["token"]}
+            member.join_worker(params["name"], kubeadm, user, params["server"], ca)
         member.wait_until_registered(params["name"], params["timeout"])
         ensure_units(params, check=False)
     return {**result, "steps": [params["state"]], "changed": True}

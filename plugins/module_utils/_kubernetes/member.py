@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Join a control plane node to its cluster and reconcile it with the declared configuration."""
+"""Join a node to its cluster, and reconcile a control plane node with the declared configuration."""
 
 from __future__ import annotations
 
@@ -23,9 +23,12 @@ from .._host.wait import until
 from . import binaries, serving, static, trust
 from . import kubeadm as kubernetes_kubeadm
 from .approve import normalize_name
-from .client import Client, UnreachableError, connect
+from .client import Client, UnreachableError, connect, not_ready_reason, parse_kubeconfig
 from .guard import Adapter
 from .kubeadm import CA, Kubeadm
+
+#: Seconds for a cluster to notice a lost node. Its default grace period is 50, after a controller manager has started.
+NODE_TIMEOUT = 180
 
 
 @dataclass(frozen=True)
@@ -58,6 +61,31 @@ def join(spec: NodeSpec, kubeadm: Kubeadm, etcd: Etcd, server: str) -> None:
         _remove_stale_node(spec, etcd, client)
         kubernetes_kubeadm.clear_pod_network()
     kubeadm.join(kubeadm.issue_node_credentials(spec.name), server, cluster=cluster)
+
+
+def join_worker(name: str, kubeadm: Kubeadm, user: dict[str, str], server: str, ca: Path) -> None:
+    """Join this worker as a kubeconfig user, and take over the Node of a lost host of the same name. Raises Failed."""
+    if not kubernetes_kubeadm.KUBELET.is_file():
+        kubeconfig = json.loads(kubernetes_kubeadm.discovery_kubeconfig(user, server, ca.read_bytes()))
+        wait_until_name_is_free(Client(parse_kubeconfig(kubeconfig, "the join credentials")), name, NODE_TIMEOUT)
+    kubeadm.join(user, server, ca)
+
+
+def wait_until_name_is_free(client: Client, name: str, seconds: float) -> None:
+    """Wait until no Node of this name is Ready, as kubeadm requires. Raises Failed.
+
+    The Node of a host that was just lost, or one from a backup, stays Ready until the cluster misses its heartbeats.
+    """
+
+    def poll() -> str:
+        node = client.get(f"/api/v1/nodes/{name}")
+        return f"the Node {name} is still Ready" if node and not not_ready_reason(node) else ""
+
+    if reason := until(poll, seconds, 2):
+        raise Failed(
+            f"{reason} after {seconds:g} s, so another host may be running under this name; "
+            f"shut that host down, or run: kubectl delete node {name}"
+        )
 
 
 def wait_until_registered(name: str, seconds: float) -> None:

@@ -3,7 +3,7 @@
 title: Kubernetes workers
 tier: app
 kind: stateless
-after: [kubernetes]
+after: [kubernetes, registry]       # the pods of a restored cluster pull their images as soon as a worker joins
 reads: [kubernetes/ca]
 data: [/etc/kubernetes/kubelet.conf]
 units: []
