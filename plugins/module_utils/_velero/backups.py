@@ -129,8 +129,9 @@ def select(client: Client, wanted: str, location: str = "") -> tuple[StoredBacku
 
     A cluster that was restored itself knows only older backups until Velero has listed the buckets again.
     """
-    if location and location not in _schedules(client):
-        raise Failed(f"velero_restore_repository: {location} is not one of {', '.join(_schedules(client))}")
+    scheduled = list(_schedules(client))
+    if location and location not in scheduled:
+        raise Failed(f"velero_restore_repository: {location} is not one of {', '.join(scheduled)}")
 
     def unsynchronized() -> dict[str, str]:
         return {
@@ -142,7 +143,7 @@ def select(client: Client, wanted: str, location: str = "") -> tuple[StoredBacku
 
     until(lambda: list(unsynchronized()), SYNC_TIMEOUT, pause=2)
     errors, backups = unsynchronized(), items(client, "backups")
-    names = [location] if location else list(_schedules(client))
+    names = [location] if location else scheduled
     listings = {name: errors.get(name) or _completed(backups, name) for name in names}
     named = [one for name in names if name not in errors for one in _completed(backups, name) if one.id == wanted]
     if named:

@@ -9,6 +9,7 @@ starts on a partly restored volume.
 
 from __future__ import annotations
 
+import hashlib
 import json
 from collections.abc import Sequence
 
@@ -45,13 +46,15 @@ def raise_for(client: Client, backup: str, volumes: Sequence[Volume]) -> None:
     """Reject new pods that mount these claims, and new claims of these names. Return once that is in effect."""
     claims = sorted(map(str, volumes))
     rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"]}
-    namespaces = {"key": "kubernetes.io/metadata.name", "operator": "In"}
+    names = sorted({resources.NAMESPACE, *(one.namespace for one in volumes)})
+    namespaces = {"key": "kubernetes.io/metadata.name", "operator": "In", "values": names}
+    blocked = json.dumps([*claims, f"{resources.NAMESPACE}/{_probe(volumes)}"])
     policy = {
         "matchConstraints": {
-            "namespaceSelector": {"matchExpressions": [namespaces | {"values": [one.namespace for one in volumes]}]},
+            "namespaceSelector": {"matchExpressions": [namespaces]},
             "resourceRules": [rule | {"resources": ["pods", "persistentvolumeclaims"]}],
         },
-        "variables": [{"name": "restoring", "expression": json.dumps(claims)}, {"name": "used", "expression": _USED}],
+        "variables": [{"name": "restoring", "expression": blocked}, {"name": "used", "expression": _USED}],
         "validations": [{"expression": _ALLOWED, "message": "`holdfast restore velero` has not finished this volume"}],
     }
     for path, kind, spec in (
@@ -61,26 +64,32 @@ def raise_for(client: Client, backup: str, volumes: Sequence[Volume]) -> None:
         metadata = {"name": NAME, "annotations": {_NOTE: json.dumps([backup, claims])}}
         manifest = {"apiVersion": _API.removeprefix("/apis/"), "kind": kind, "metadata": metadata, "spec": spec}
         client.request("PATCH", path, manifest, kube.APPLY, fieldManager=NAME, force="true")
-    present = [one for one in volumes if client.get(f"/api/v1/namespaces/{one.namespace}")]
-    if why := until(lambda: [str(one) for one in present if not _is_blocked(client, one)], 60, pause=1):
-        raise Failed(f"the admission policy {NAME} has no effect on {', '.join(why)}")
+    if why := until(lambda: "" if _is_in_effect(client, volumes) else "has no effect", 60, pause=1):
+        raise Failed(f"the admission policy {NAME} {why}")
 
 
-def _is_blocked(client: Client, volume: Volume) -> bool:
+def _probe(volumes: Sequence[Volume]) -> str:
+    """Return the name of a claim that only the policy for exactly these volumes rejects."""
+    return "probe-" + hashlib.sha256(" ".join(sorted(map(str, volumes))).encode()).hexdigest()[:16]
+
+
+def _is_in_effect(client: Client, volumes: Sequence[Volume]) -> bool:
+    """Try a claim in Velero's namespace. In an application's, a LimitRange could reject it before the policy does."""
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}
-    path = f"/api/v1/namespaces/{volume.namespace}/persistentvolumeclaims"
+    path = f"/api/v1/namespaces/{resources.NAMESPACE}/persistentvolumeclaims"
     try:
-        client.request("POST", path, {"metadata": {"name": volume.claim}, "spec": spec}, dryRun="All")
+        client.request("POST", path, {"metadata": {"name": _probe(volumes)}, "spec": spec}, dryRun="All")
     except ApiError as error:
-        # A LimitRange can reject this claim before any policy sees it.
-        return NAME in str(error) or error.reason == "Forbidden"
+        if NAME not in str(error):
+            raise
+        return True
     return False
 
 
 def lower(client: Client, volumes: Sequence[Volume]) -> None:
     """Remove the policy, and wake the controllers, which otherwise retry after up to 16 minutes."""
     resources.delete(client, [_BINDING, _POLICY], 60)
-    until(lambda: [str(one) for one in volumes if _is_blocked(client, one)], 10, pause=1)
+    until(lambda: "is in effect" if _is_in_effect(client, volumes) else "", 10, pause=1)
     for namespace in sorted({one.namespace for one in volumes}):
         for plural in ("replicasets", "statefulsets", "daemonsets"):
             collection = f"/apis/apps/v1/namespaces/{namespace}/{plural}"
