@@ -21,7 +21,7 @@ scenarios:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_addons:
-    mirror: [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause, seaweedfs]
+    mirror: &addons [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause, seaweedfs]
     vendor: images
     command: go micromamba
   kubernetes_apps:
@@ -32,6 +32,7 @@ scenarios:
   kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
+  kubernetes_total_loss: {mirror: *addons, vendor: images, command: go micromamba}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 8}

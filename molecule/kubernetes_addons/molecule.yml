@@ -1,5 +1,5 @@
 ---
-# cert-manager, External Secrets and Velero: rotations, a drill, a restore, and the loss of all hosts.
+# cert-manager, External Secrets and Velero: rotations, a drill and a restore.
 scenario:
   name: kubernetes_addons
   test_sequence:

@@ -7,15 +7,17 @@ from __future__ import annotations
 
 from molecule.kubernetes_addons.conftest import WORKLOADS, Site
 from tests import disasters
+from tests.lab.running import RunningLab
 from tests.operating import Holdfast
 
 
-def test_one_command_brings_back_the_cluster_and_its_volumes(site: Site) -> None:
+def test_one_command_brings_back_the_cluster_and_its_volumes(lab: RunningLab) -> None:
+    site = Site(lab)
     for namespace in WORKLOADS:
         site.shell(namespace, "head -c 100000 /dev/urandom > last")
     files = site.files()
     site.holdfast("backup")
-    lab = disasters.wipe(site.lab)
+    lab = disasters.wipe(lab)
 
     output = Holdfast(lab)("restore", "--all", "--yes")
 
