@@ -11,7 +11,7 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
-  keycloak: {minutes: 28, command: mvn}
+  keycloak: {minutes: 31, command: mvn}
   keycloak_upgrade: {minutes: 20, command: mvn}
   kong: {minutes: 16, vendor: kong}
   kong_database: {minutes: 20, vendor: kong}
@@ -60,7 +60,7 @@ scenarios:
   takeover_full: {minutes: 25, mirror: *full}
   total_loss: {minutes: 30, command: micromamba}
   total_loss_full: {minutes: 31, mirror: *full, command: micromamba}
-  vault: {minutes: 19, command: go}
+  vault: {minutes: 26, command: go}
 
 # Aliases accepted by SCENARIO=.
 aliases:

@@ -43,31 +43,31 @@ class Shop(Cluster):
     def connect(self, host: str, port: int, name: str) -> ssl.SSLSocket:
         return self.tls.wrap_socket(socket.create_connection((self.lab.address(host), port), 8), server_hostname=name)
 
-    def request(self, method: str = "GET", name: str = NAME) -> str:
+    def request(self, method: str = "GET", name: str = NAME, path: str = "/") -> str:
         """Send a request through the edge. Raises OSError unless it succeeds."""
         with closing(http.client.HTTPConnection(name)) as connection:
             connection.sock = self.connect("edge-c1", 443, name)
-            connection.request(method, "/")
+            connection.request(method, path)
             response = connection.getresponse()
             if response.status != 200:
                 raise OSError(f"HTTP {response.status}")
             return response.read().decode().strip()
 
     @contextmanager
-    def load(self, method: str) -> Iterator[Load]:
-        """Start four requests a second, however long each takes."""
+    def load(self, method: str, path: str = "/", interval: float = 0.25) -> Iterator[Load]:
+        """Start a request every `interval` seconds, however long each takes."""
         load, done = Load(), threading.Event()
 
         def send() -> None:
             started = time.monotonic()
             try:
-                load.responses.append(self.request(method))
+                load.responses.append(self.request(method, path=path))
             except (OSError, http.client.HTTPException) as error:
                 load.failures.append((started, str(error)))
 
         def schedule() -> None:
             with ThreadPoolExecutor(40) as senders:
-                while not done.wait(0.25):
+                while not done.wait(interval):
                     senders.submit(send)
 
         scheduler = threading.Thread(target=schedule)

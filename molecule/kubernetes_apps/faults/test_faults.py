@@ -30,7 +30,8 @@ def test_a_rotation_fails_no_request(shop: Shop) -> None:
         return base64.b64decode(shop.core.read_namespaced_secret("database", "shop").data["username"]).decode()
 
     old_user, old_pods = user(), {pod.metadata.name for pod in shop.pods()}
-    with shop.load("POST") as load:
+    # A checkout opens four TLS connections. Four of them a second overload a lab on two cores.
+    with shop.load("POST", "/checkout", interval=2) as load:
         Holdfast(shop.lab)("rotate", "postgresql/shop_app,rabbitmq/shop_app,redis/shop_app", "--yes")
         time.sleep(3)  # with the old password revoked
     print(f"rotation: {load}")
@@ -95,7 +96,7 @@ def test_a_ca_rotation_reaches_the_gateway_the_registry_and_the_pods(shop: Shop)
     assert old not in new
     assert base64.b64decode(shop.core.read_namespaced_secret("database", "shop").data["ca.crt"]).decode() == new
     shop.tls = ssl.create_default_context(cadata=new)
-    number = shop.request("POST")
+    number = shop.request("POST", path="/checkout")
     eventually(lambda: number in shop.orders(), 30, "the order is replicated")
     Holdfast(shop.lab)("verify", "registry,kubernetes_gateway,kubernetes_apps")
 

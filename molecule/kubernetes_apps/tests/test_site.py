@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 
 def test_an_order_through_the_edge_reaches_what_the_namespace_asked_for(shop: Shop) -> None:
-    number = shop.request("POST")
+    number = shop.request("POST", path="/checkout")
     eventually(lambda: number in shop.orders(), 30, "the order is replicated")
     eventually(lambda: number in shop.cached(), 30, "the order is cached")
     queues = "rabbitmqctl -q list_queues --no-table-headers -p shop name messages"

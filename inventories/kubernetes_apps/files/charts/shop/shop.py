@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""GET / returns the pod's name, POST / stores, counts and publishes an order, and GET /metrics counts the orders."""
+"""GET / returns the pod's name, and GET /metrics counts the orders.
+
+POST / stores an order in PostgreSQL. POST /checkout also adds it to Redis and RabbitMQ.
+"""
 
 from __future__ import annotations
 
@@ -65,8 +68,9 @@ class Shop(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         """Store an order."""
         number = str(execute("INSERT INTO orders DEFAULT VALUES RETURNING id"))
-        count(number)
-        publish(number)
+        if self.path == "/checkout":
+            count(number)
+            publish(number)
         Shop.orders += 1
         print(f"stored order {number}", flush=True)  # noqa: T201 - a container's log
         self._respond(number)
