@@ -1,0 +1,5 @@
+---
+bugfixes:
+  - A new Kubernetes worker waits until the Node of the lost host with its name is no longer ``Ready``. Its join used to fail.
+minor_changes:
+  - Kubernetes workers are deployed after the registry.
