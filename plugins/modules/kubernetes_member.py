@@ -217,7 +217,7 @@ def apply_state(module: AnsibleModule) -> dict[str, Any]:
             kubernetes_kubeadm.clear_pod_network()
             member.check_version(kubeadm.version, params["cluster_version"])
             user = params["identity"] or {"token": params["token"]}
-            member.join_worker(params["name"], kubeadm, user, params["server"], ca)
+            member.join_worker(spec, kubeadm, user, params["server"], ca)
         member.wait_until_registered(params["name"], params["timeout"])
         ensure_units(params, check=False)
     return {**result, "steps": [params["state"]], "changed": True}

@@ -23,7 +23,7 @@ from .._host.wait import until
 from . import binaries, serving, static, trust
 from . import kubeadm as kubernetes_kubeadm
 from .approve import normalize_name
-from .client import Client, UnreachableError, connect, not_ready_reason, parse_kubeconfig
+from .client import MERGE, Client, UnreachableError, connect, not_ready_reason, parse_kubeconfig
 from .guard import Adapter
 from .kubeadm import CA, Kubeadm
 
@@ -63,11 +63,14 @@ def join(spec: NodeSpec, kubeadm: Kubeadm, etcd: Etcd, server: str) -> None:
     kubeadm.join(kubeadm.issue_node_credentials(spec.name), server, cluster=cluster)
 
 
-def join_worker(name: str, kubeadm: Kubeadm, user: dict[str, str], server: str, ca: Path) -> None:
+def join_worker(spec: NodeSpec, kubeadm: Kubeadm, user: dict[str, str], server: str, ca: Path) -> None:
     """Join this worker as a kubeconfig user, and take over the Node of a lost host of the same name. Raises Failed."""
     if not kubernetes_kubeadm.KUBELET.is_file():
         kubeconfig = json.loads(kubernetes_kubeadm.discovery_kubeconfig(user, server, ca.read_bytes()))
-        wait_until_name_is_free(Client(parse_kubeconfig(kubeconfig, "the join credentials")), name, NODE_TIMEOUT)
+        client = Client(parse_kubeconfig(kubeconfig, "the join credentials"))
+        wait_until_name_is_free(client, spec.name, NODE_TIMEOUT)
+        if "token" not in user:  # a bootstrap token cannot change a Node
+            replace_addresses(client, spec)
     kubeadm.join(user, server, ca)
 
 
@@ -86,6 +89,17 @@ def wait_until_name_is_free(client: Client, name: str, seconds: float) -> None:
             f"{reason} after {seconds:g} s, so another host may be running under this name; "
             f"shut that host down, or run: kubectl delete node {name}"
         )
+
+
+def replace_addresses(client: Client, spec: NodeSpec) -> None:
+    """Put this host's address into the Node of a lost host, if there is one.
+
+    The kubelet requests its serving certificate for the addresses that it finds there, and the old ones are refused.
+    """
+    path = f"/api/v1/nodes/{spec.name}"
+    if client.get(path):
+        addresses = [{"type": "InternalIP", "address": spec.address}, {"type": "Hostname", "address": spec.name}]
+        client.request("PATCH", f"{path}/status", {"status": {"addresses": addresses}}, MERGE)
 
 
 def wait_until_registered(name: str, seconds: float) -> None:
