@@ -25,7 +25,7 @@ scenarios:
     vendor: images
     command: go micromamba
   kubernetes_apps:
-    minutes: 17
+    minutes: 49
     mirror: [collector, kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
     vendor: charts
     command: go micromamba

@@ -26,6 +26,18 @@ def test_the_join_waits_until_no_ready_node_has_the_name(states):
     assert client.unread == []
 
 
+@pytest.mark.parametrize(("node", "patched"), [(None, []), ({"status": {}}, ["/api/v1/nodes/worker-a1/status"])])
+def test_an_existing_node_gets_the_new_address(node, patched):
+    sent = {}
+    client = SimpleNamespace(
+        get=lambda _path: node, request=lambda _method, path, body, _type: sent.update({path: body})
+    )
+    member.replace_addresses(client, member.NodeSpec("worker-a1", "10.0.2.21", 60))
+    assert list(sent) == patched
+    for body in sent.values():
+        assert [one["address"] for one in body["status"]["addresses"]] == ["10.0.2.21", "worker-a1"]
+
+
 def test_a_node_that_stays_ready_is_not_taken_over():
     with pytest.raises(Failed, match="worker-a1 is still Ready after 0 s, so another host may be running"):
         member.wait_until_name_is_free(cluster("True"), "worker-a1", 0)
