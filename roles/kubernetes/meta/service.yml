@@ -3,7 +3,7 @@
 title: Kubernetes control planes
 tier: app
 kind: quorum
-after: [kubernetes_node]
+after: [kubernetes_node, registry]       # the pods of a restored cluster pull their images as soon as a node joins
 ports:
   api: {number: 6443}
   etcd_client: {number: 2379, fixed: true, closed: true}

@@ -3,7 +3,7 @@
 title: Kubernetes workers
 tier: app
 kind: stateless
-after: [kubernetes, registry]       # the pods of a restored cluster pull their images as soon as a worker joins
+after: [kubernetes]
 reads: [kubernetes/ca]
 data: [/etc/kubernetes/kubelet.conf]
 units: []
