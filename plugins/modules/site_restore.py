@@ -45,6 +45,9 @@ options:
     description: With V(mark), the service that is restored.
     type: str
     default: ''
+  backup_time:
+    description: With V(mark), the Unix time of the restored backup. It counts only if the plan could not name one.
+    type: float
   services:
     description: Internal. The data paths and the main unit of each service, from the action plugin.
     type: dict
@@ -94,6 +97,7 @@ ARGUMENTS: dict[str, Any] = {
     "survey": {"type": "dict", "default": {}},
     "journal": {"type": "dict", "default": {}},
     "service": {"type": "str", "default": ""},
+    "backup_time": {"type": "float"},
     "services": {"type": "dict", "default": {}},
 }
 
@@ -116,7 +120,8 @@ def perform(params: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     if params["operation"] == "mark":
         journal, entry = before, before["services"][params["service"]]
         if entry["state"] == "pending":
-            marked = {**entry, "state": "restored", "finished": time.time()}
+            point = entry["point"] or params["backup_time"]
+            marked = {**entry, "state": "restored", "point": point, "finished": time.time()}
             journal = {**before, "services": {**before["services"], params["service"]: marked}}
     if journal != before and not check:
         if journal:

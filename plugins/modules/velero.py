@@ -147,7 +147,8 @@ def _restore(client: Client, module: AnsibleModule) -> dict[str, Any]:
             module.warn(f"not ready after the restore: {reason}")
     backup, kept = planned.backup, sorted(filter(None, planned.replaced.values()))
     statistics = {"copy": backup.id, "repository": backup.repository, "volumes": len(planned.volumes), "bytes": size}
-    statistics |= {"rpo_seconds": round(started - backup.time, 1), "seconds": round(time.time() - started, 1)}
+    statistics |= {"backup_time": backup.time, "rpo_seconds": round(started - backup.time, 1)}
+    statistics["seconds"] = round(time.time() - started, 1)
     summary = f"backup {backup.id}, claims: {', '.join(map(str, planned.volumes)) or 'none'}"
     summary += f". The previous data stays in the volumes {', '.join(kept)}" if kept else ""
     return {"changed": bool(planned.volumes), "statistics": statistics, "summary": summary}

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import re
+
 from molecule.kubernetes_addons.conftest import WORKLOADS, Site
 from tests import disasters
 from tests.lab.running import RunningLab
@@ -21,7 +23,8 @@ def test_one_command_brings_back_the_cluster_and_its_volumes(lab: RunningLab) ->
 
     output = Holdfast(lab)("restore", "--all", "--yes")
 
-    print(output[output.rindex("SERVICE") :])
+    print(summary := output[output.rindex("SERVICE") :])
+    assert re.search(r"velero +\S+Z +\d+ min", summary), "the summary has no RPO for the volumes"
     restored = Site(lab)
     assert restored.files() == files
     assert restored.certificate("restored")["tls.crt"]

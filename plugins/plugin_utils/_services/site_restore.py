@@ -133,7 +133,7 @@ def plan_lines(journal: Entry, now: float) -> list[str]:
             return name, "-", "-", "-", note
         done = " (already restored)" if entry["state"] == "restored" else ""
         age = human.duration(now - entry["point"])
-        return name, human.timestamp(entry["point"]), age, entry["repository"], entry["backup"] + done
+        return name, human.timestamp(entry["point"]), age, entry["repository"] or "-", (entry["backup"] or "-") + done
 
     services = journal["services"]
     rows = [("SERVICE", "RESTORES TO", "AGE", "REPOSITORY", "BACKUP"), *(row(*item) for item in services.items())]

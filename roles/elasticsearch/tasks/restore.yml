@@ -70,6 +70,7 @@
       copy: "{{ __elasticsearch_restored.chosen.id }}"
       repository: "{{ __elasticsearch_restored.chosen.repository }}"
       cluster: "{{ __elasticsearch_restored.cluster }}"
+      backup_time: "{{ __elasticsearch_restored.chosen.time }}"
       rpo_seconds: "{{ (__elasticsearch_start_time | float - __elasticsearch_restored.chosen.time) | round(1) }}"
       seconds: "{{ (now(utc=true).timestamp() - __elasticsearch_start_time | float) | round(1) }}"
       came_back: "{{ __elasticsearch_restored.names | length }}"

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
+from ansible_collections.holdfast.platform.plugins.modules import site_restore as module
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import (
     backup_list,
     catalogue,
@@ -94,6 +95,18 @@ def test_rto_and_rpo(failed_at, rto, rpo) -> None:
     journal["services"]["etcd"] |= {"state": "restored", "finished": 5100}
     metrics, _ = site_restore.summarize(journal, failed_at, 5400)
     assert (metrics["rto_seconds"], metrics["rpo_seconds"]) == (rto, rpo)
+
+
+def test_rpo_includes_a_backup_that_the_plan_could_not_name(tmp_path, monkeypatch) -> None:
+    monkeypatch.setattr(module, "JOURNAL", tmp_path / "journal.json")
+    listed = {"redis": backup_list.merge({"host": {"redis": [repository(times=(3000,))]}})}
+    journal, _ = site_restore.plan(NEW, {"redis": "", "velero": ""}, listed, ())
+    module.perform({"operation": "save", "journal": journal}, check=False)
+    for service in ("redis", "velero"):
+        mark = {"operation": "mark", "journal": {}, "service": service, "backup_time": 1000.0}
+        journal = module.perform(mark, check=False)["journal"]
+    metrics, _ = site_restore.summarize(journal, None, 6000)
+    assert (metrics["redis_rpo_seconds"], metrics["velero_rpo_seconds"], metrics["rpo_seconds"]) == (2000, 4000, 4000)
 
 
 def steps(*, plan_only):
