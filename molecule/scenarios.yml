@@ -25,14 +25,14 @@ scenarios:
     vendor: images
     command: go micromamba
   kubernetes_apps:
-    minutes: 49
+    minutes: 37
     mirror: [collector, kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
     vendor: charts
     command: go micromamba
   kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
-  kubernetes_total_loss: {mirror: *addons, vendor: images, command: go micromamba}
+  kubernetes_total_loss: {minutes: 30, mirror: *addons, vendor: images, command: go micromamba}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   nginx: {minutes: 8}
