@@ -34,6 +34,7 @@ build_ignore:
   - changelogs/fragments
   - cli
   - collections
+  - examples
   - dashboards.html
   - report.html
   - docs/reference
@@ -41,6 +42,7 @@ build_ignore:
   - "docs/*.rst"
   - inventories/*/evidence.jsonl*
   - inventories/*/secrets
+  - inventories/applications
   - inventories/full
   - inventories/kubernetes_addons
   - inventories/kubernetes_apps

@@ -127,6 +127,7 @@ def generate(app: Sphinx) -> None:
     """Write the pages. An unchanged page keeps its modification time, so that Sphinx does not read it again."""
     own = {
         "alerts.rst": alerts(ROOT / "roles"),
+        "application.rst": schema_page(SCHEMAS / "application.json", "Application keys", "../applications"),
         "changelog.md": included("CHANGELOG.md"),
         "commands.rst": commands(),
         "descriptor.rst": schema_page(SCHEMAS / "service.json", "Descriptor keys", "../descriptor"),

@@ -13,6 +13,7 @@ author: [Holdfast founders (@holdfast)]
 description:
   - Validates C(nginx_sites), and looks up the members of the referenced services in the service catalog and the
     inventory.
+  - Adds the routes of the site's applications.
 options:
   _terms:
     description: The value of C(nginx_sites).
@@ -69,6 +70,7 @@ from typing import Any
 
 from ..plugin_utils._edge.backends import SiteContext
 from ..plugin_utils._edge.resolver import Resolver
+from ..plugin_utils._edge.routes import with_routes
 from ..plugin_utils._edge.sites import resolve_sites
 from ..plugin_utils._services.lookup import SiteLookup
 
@@ -80,4 +82,5 @@ class LookupModule(SiteLookup):
         """Return a one-item list with the sites and their upstreams."""
         settings = {name: self.get_option(name) for name in ("headers", "directives", "trusted_proxies", "sso")}
         resolver = Resolver.parse(self.get_option("resolver"))
-        return [resolve_sites(terms[0], SiteContext.from_inventory(self.inventory), resolver, settings)]
+        declared = with_routes(terms[0], self.site_services())
+        return [resolve_sites(declared, SiteContext.from_inventory(self.inventory), resolver, settings)]

@@ -39,7 +39,6 @@ _raw:
   elements: dict
 """
 
-from collections.abc import Mapping
 from string import Template
 from typing import Any
 
@@ -48,8 +47,7 @@ from ..plugin_utils._pki import site_ca
 from ..plugin_utils._secrets import rotation
 from ..plugin_utils._secrets.lookup import SecretsLookup
 from ..plugin_utils._secrets.model import split_path
-from ..plugin_utils._services import provided, role_variables
-from ..plugin_utils._services.catalogue import Service
+from ..plugin_utils._services import client_settings, provided
 from ..plugin_utils._site.problems import InvalidValueError, nearest, plain
 
 VARIABLE = "kubernetes_apps_credentials"
@@ -77,15 +75,6 @@ class LookupModule(SecretsLookup):
                 logins.append({one: entry[one] for one in _LOGIN if one in entry})
         return [{"entries": entries, "logins": logins}]
 
-    def _service_settings(self, service: Service, variables: Mapping[str, str]) -> dict[str, str]:
-        """Return the settings that are the same for all clients, such as the name that Sentinel knows."""
-        host = self.inventory.variables_of(self.hosts(service.name)[0]["name"])
-        values = {
-            label: role_variables.public(service, variable, host, self._templar, self._loader)
-            for label, variable in variables.items()
-        }
-        return {label: str(value) for label, value in values.items() if isinstance(value, str)}
-
     def _entry(self, key: str, declared: dict[str, Any]) -> dict[str, Any]:
         owner, name = split_path(declared["secret"])
         secret = self.read(declared["secret"])
@@ -101,16 +90,8 @@ class LookupModule(SecretsLookup):
                 raise InvalidValueError(
                     f"{key}.{given}", declared[given], f"no host runs {owner}", "add it to site.yml"
                 )
-            data |= self._service_settings(service, service.connect.settings)
-            ports = {
-                port: self.catalogue.port(owner, port, self.inventory.overrides()) for port in service.connect.ports
-            }
-            common = next((one for certificate in service.certificates for one in certificate.names), owner)
-            data |= {
-                "host": f"{common}.{self.inventory.setting('site_domain', 'internal')}",
-                "addresses": ",".join(addresses),
-            }
-            data |= {f"{port}_port" if number else "port": str(ports[port]) for number, port in enumerate(ports)}
+            data |= client_settings.read(service, self.catalogue, self.inventory, self._templar, self._loader)
+            ports = client_settings.ports(service, self.catalogue, self.inventory)
         for extra, template in declared.get("keys", {}).items():
             try:
                 data[extra] = Template(template).substitute(data)

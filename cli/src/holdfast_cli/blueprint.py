@@ -41,7 +41,7 @@ host_key_checking = true
 [inventory]
 # By default Ansible only warns about a broken inventory, and goes on without its hosts.
 any_unparsed_is_failed = true
-ignore_patterns = ^(secrets$|files$|roles$|evidence\.jsonl), \.(crt|pem)$
+ignore_patterns = ^(secrets$|files$|roles$|apps$|evidence\.jsonl), \.(crt|pem)$
 
 [ssh_connection]
 pipelining = true

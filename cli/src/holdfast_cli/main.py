@@ -13,12 +13,13 @@ from typing import NoReturn
 import click
 
 from holdfast_cli import errors, installation
-from holdfast_cli.commands import backups, credentials, init, lab, lifecycle, maintenance, reports, setup
+from holdfast_cli.commands import applications, backups, credentials, init, lab, lifecycle, maintenance, reports, setup
 from holdfast_cli.parsing import Group
 
 SECTIONS: dict[str, tuple[click.Command, ...]] = {
     "Set up": (init.init, *setup.COMMANDS),
     "Deploy": lifecycle.COMMANDS,
+    "Applications": applications.COMMANDS,
     "Inspect": reports.COMMANDS,
     "Maintain": maintenance.COMMANDS,
     "Backups and recovery": backups.COMMANDS,

@@ -7,7 +7,7 @@ Services are roles of this collection, of other collections, or of the site itse
 `roles_path`, or in `roles/` next to the site file.
 
 A service can have parts, such as an agent on every host in addition to a server: `roles/shop/parts/agent/` is the role
-of the service `shop_agent`.
+of the service `shop_agent`. An application is a service whose descriptor is derived from its file in `apps/`.
 
 `schemas/service.json` defines the structure of a descriptor, and docs/descriptor.md explains its keys.
 """
@@ -29,6 +29,7 @@ from .._compat.deprecated_names import DESCRIPTOR_KEYS, REPLACEABLE_SERVICES
 from .._compat.keys import rename_keys
 from .._site.duration import parse_duration
 from .._site.problems import InvalidError, Problem, nearest, read, schema_problems
+from . import applications
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 COLLECTION = "holdfast.platform"
@@ -272,6 +273,7 @@ class Service:
     leader: an endpoint that returns status 200 only on the leader.
     needs: what it asks other services to create, as `<service>/<name>`.
     rpo: the RPO of a service that takes its backups without `backup`.
+    application: the declaration, if the service is an application.
     """
 
     name: str
@@ -318,6 +320,7 @@ class Service:
     provides: Offer | None = None
     needs: tuple[str, ...] = ()
     rpo: timedelta | None = None
+    application: Mapping[str, Any] | None = None
 
     @property
     def has_own_restore(self) -> bool:
@@ -385,6 +388,16 @@ class Catalogue:
             raise CatalogueError(
                 [Problem("catalog", "service", name, "unknown service", nearest(name, self.services))]
             ) from None
+
+    def refusal(self, request: str) -> tuple[str, str] | None:
+        """Return the reason and the fix if a request `<service>/<name>` is invalid."""
+        service, _, name = request.partition("/")
+        offers = {one.name: one.provides for one in self.services.values() if one.provides}
+        if service not in offers:
+            return "this service creates nothing on request", nearest(service, offers)
+        if not re.fullmatch(offers[service].pattern, name):
+            return "not a valid name", f"use a name that matches {offers[service].pattern}"
+        return ("this name is reserved", "choose another") if re.fullmatch(offers[service].reserved, name) else None
 
     def plays(self, operation: str) -> list[Service]:
         """Return the services that support an operation, in play order. Removal runs in reverse dependency order."""
@@ -532,6 +545,7 @@ class _Descriptor:
     file: str
     role: str
     directory: Path
+    application: Mapping[str, Any] | None = None
 
 
 @cache
@@ -555,9 +569,36 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
             descriptors[name] = _Descriptor(rename_keys(read(path, file), DESCRIPTOR_KEYS), file, role_name, role)
         except InvalidError as error:
             problems += error.problems
+    declared = {path.resolve(): name for root in roots for name, path in applications.files(root).items()}
+    for path, name in declared.items():
+        try:
+            descriptors[name] = _application(name, path, descriptors)
+        except InvalidError as error:
+            problems += error.problems
     if problems:
         raise CatalogueError(problems)
-    return descriptors
+    return dict(sorted(descriptors.items()))
+
+
+def _application(name: str, path: Path, others: Mapping[str, _Descriptor]) -> _Descriptor:
+    """Return the descriptor of an application, which follows the services that it needs. Raises InvalidError."""
+    if name in others:
+        reason = f"the service is also defined in {others[name].file}"
+        raise InvalidError([Problem(str(path), "", name, reason, "rename the file")])
+    application, role = applications.load(name, path), ROLES / applications.ROLE
+    document = applications.descriptor(application, role)
+    providers = [request.partition("/")[0] for request in application["needs"]]
+    document["after"] = list(dict.fromkeys([*document["after"], *(one for one in providers if one in others)]))
+    return _Descriptor(document, str(path), f"{COLLECTION}.{role.name}", role, application)
+
+
+def requested_user(request: str) -> str:
+    """Return the user that a request `<service>/<name>` stands for. Its secret has the same name."""
+    return f"{request.partition('/')[2].replace('-', '_')}_app"
+
+
+def _requested_secrets(needs: Iterable[str]) -> list[str]:
+    return [f"{request.partition('/')[0]}/{requested_user(request)}" for request in needs]
 
 
 @cache
@@ -648,7 +689,8 @@ def _service(name: str, descriptor: _Descriptor) -> Service:
         uses=tuple(Use(name, other, **_with_tuples(spec)) for other, spec in sorted(document.get("uses", {}).items())),
         connects={other: listed(ports) for other, ports in document.get("connects", {}).items()},
         logs=Logs(**_with_tuples(document.get("logs", {}))),
-        reads=tuple(document.get("reads", ())),
+        reads=(*document.get("reads", ()), *_requested_secrets(document["needs"] if descriptor.application else ())),
+        application=descriptor.application,
         inputs=document.get("inputs", {}),
         types=document.get("types", {}),
         verbatim=tuple(document.get("verbatim", ())),
@@ -695,10 +737,9 @@ def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Proble
         for number, name in enumerate(names):
             if name not in services:
                 yield Problem(file, f"{key}[{number}]", name, "unknown service", nearest(name, services))
-    providers = [name for name, one in services.items() if one.provides]
     for number, request in enumerate(service.needs):
-        if (provider := request.partition("/")[0]) not in providers:
-            yield Problem(file, f"needs[{number}]", request, "no such provider", nearest(provider, providers))
+        if refusal := catalogue.refusal(request):
+            yield Problem(file, f"needs[{number}]", request, *refusal)
     secrets = {secret.name for secret in service.secrets}
     for use in service.uses:
         if use.of not in services:
@@ -706,6 +747,7 @@ def _validate_service(catalogue: Catalogue, service: Service) -> Iterator[Proble
         if use.secret not in secrets:
             yield Problem(file, f"uses.{use.of}.secret", use.secret, "unknown secret", nearest(use.secret, secrets))
     owned = {f"{secret.owner}/{secret.name}" for one in services.values() for secret in one.secrets}
+    owned.update(_requested_secrets(service.needs))
     named = [(f"{_key(endpoint)}.login.secret", endpoint.secret) for endpoint in service.metrics]
     named += [(f"{_key(endpoint)}.ca", endpoint.ca) for endpoint in service.metrics]
     named += [("connect.secret", service.connect.secret)] if service.connect else []

@@ -59,7 +59,7 @@ def rules(services: Iterable[Service]) -> list[Group]:
 
     :raises InvalidError: a file contains neither rule groups nor PrometheusRule objects.
     """
-    files = [service.directory / name for service in services for name in RULES]
+    files = dict.fromkeys(service.directory / name for service in services for name in RULES)
     groups: list[Group] = []
     for file in filter(Path.is_file, files):
         for document in documents.parse(file):

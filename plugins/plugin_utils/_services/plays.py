@@ -21,6 +21,8 @@ SPECIAL_TAGS, ANY_TAG_OPERATIONS = (
 )
 #: Operations that run only for explicitly selected services.
 EXPLICIT_OPERATIONS = frozenset({"drill", "remove", "restore", "upgrade"})
+#: Operations on exactly one application.
+APPLICATION_OPERATIONS = frozenset({"release", "releases", "rollback"})
 PARTS = Path(__file__).resolve().parents[3] / "playbooks/parts"
 #: The services that this run's `site` playbooks deploy. Filled while playbooks are read, before Ansible forks.
 DEPLOYED: set[str] = set()
@@ -40,6 +42,9 @@ def selected(value: object, catalogue: Catalogue, operation: str = "main") -> li
     )
     if operation == "refresh":
         supported = [service.name for service in catalogue.following("restore")]
+    if operation in APPLICATION_OPERATIONS and (len(names) > 1 or not set(names) <= set(supported)):
+        reason, fix = "not the name of one application", nearest(names[0], supported)
+        raise CatalogueError([Problem("the command line", "site_service", ",".join(names), reason, fix)])
     if names == ["all"] and operation != "restore":
         return supported
     reason = "unknown service" if operation in ANY_TAG_OPERATIONS else f"no service of this name supports {operation}"
@@ -116,6 +121,15 @@ def standby_text(
     )
 
 
+def _application_text(operation: str, catalogue: Catalogue, groups: Collection[str], chosen: Collection[str]) -> str:
+    """Return the play of an operation on one application. Raises CatalogueError if no host runs it."""
+    services = [catalogue.service(name) for name in chosen]
+    if services and groups and not services[0].is_in_inventory(groups):
+        reason, fix = "no host runs this application", "add it to the services of a pool"
+        raise CatalogueError([Problem("the command line", "site_service", services[0].name, reason, fix)])
+    return _templates().get_template("application.yml.j2").render(operation=operation, services=services)
+
+
 def text(
     operation: str,
     catalogue: Catalogue,
@@ -147,6 +161,8 @@ def text(
             reason, fix = "would restore every service", f"specify the service: {', '.join(sorted(supported))}"
             raise CatalogueError([Problem("the command line", "--tags", "never", reason, fix)])
         tags = named
+    if operation in APPLICATION_OPERATIONS:
+        return _application_text(operation, catalogue, groups, chosen)
     play = _templates().select_template([f"{operation}.yml.j2", "recorded.yml.j2"])
     known = catalogue.services.keys()
     included = known if operation == "rotate" else set(chosen) or selected_by_tags(catalogue, tags)

@@ -10,15 +10,14 @@ in a descriptor's `needs`, or in the key `create` of the entries that a service 
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from string import Template
 from typing import Any
 
 from .._site.inventory import Inventory
-from .._site.problems import InvalidValueError, nearest, plain
-from .catalogue import Catalogue
+from .._site.problems import InvalidValueError, plain
+from .catalogue import Catalogue, requested_user
 
 SECRETS = "site_secrets"
 
@@ -36,15 +35,10 @@ class Provision:
 def resolve(catalogue: Catalogue, request: str, key: str) -> Provision:
     """Return what a request stands for. key: where it is written. Raises InvalidValueError."""
     service, _, name = request.partition("/")
-    providers = {one.name: one.provides for one in catalogue.services.values() if one.provides}
-    if service not in providers:
-        raise InvalidValueError(key, request, "this service creates nothing on request", nearest(service, providers))
-    offer = providers[service]
-    if not re.fullmatch(offer.pattern, name):
-        raise InvalidValueError(key, request, "not a valid name", f"use a name that matches {offer.pattern}")
-    if re.fullmatch(offer.reserved, name):
-        raise InvalidValueError(key, request, "this name is reserved", "choose another")
-    user = f"{name.replace('-', '_')}_app"
+    refusal, offer = catalogue.refusal(request), getattr(catalogue.services.get(service), "provides", None)
+    if refusal or not offer:
+        raise InvalidValueError(key, request, *(refusal or ()))
+    user = requested_user(request)
     # The pattern allows no character that JSON would escape.
     text = Template(json.dumps([offer.settings, offer.variables]))
     settings, variables = json.loads(text.substitute(name=name, user=user, secret=f"{service}/{user}"))

@@ -19,7 +19,7 @@ SHARED = PACKAGES & {
     "/".join(name.split(".")[4:6]) for contract in CONTRACTS for name in contract.get("source_modules", ())
 }
 #: These packages are named after ordinary words, or after Ansible Vault.
-ORDINARY = {"dashboards", "edge", "logs", "monitoring", "registry", "vault"}
+ORDINARY = {"application", "dashboards", "edge", "logs", "monitoring", "registry", "vault"}
 SERVICES = ({name.partition("/_")[2] for name in PACKAGES - SHARED} - ORDINARY) | {"patroni", "pgbackrest"}
 #: The services that shared controller code may name.
 EXEMPT = {

@@ -1,0 +1,136 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The example shop as its customers and its developers see it."""
+
+from __future__ import annotations
+
+import http.client
+import json
+import shutil
+import socket
+import ssl
+import tempfile
+import threading
+import time
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, field
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.lab.running import ROOT, RunningLab
+from tests.operating import Holdfast
+from tests.runs import assert_succeeded
+
+NAME = "shop.applications.internal"
+HOSTS = ["app-a1", "app-b1", "app-c1"]
+RATE, CLIENTS = 200, 20
+
+
+@dataclass
+class Load:
+    """The time and the body of each response, and the time and the cause of each failure."""
+
+    responses: list[tuple[float, dict[str, Any]]] = field(default_factory=list)
+    failures: list[tuple[float, str]] = field(default_factory=list)
+    started: float = field(default_factory=time.monotonic)
+    seconds: float = 0
+
+    def versions(self) -> Counter[str]:
+        return Counter(body["version"] for _, body in self.responses)
+
+    def times(self, version: str) -> list[float]:
+        """Return when a version responded, in seconds from the start."""
+        return sorted(when - self.started for when, body in self.responses if body["version"] == version)
+
+    def __str__(self) -> str:
+        total = len(self.responses) + len(self.failures)
+        return f"{len(self.failures)} of {total} requests failed in {self.seconds:.0f} s, {total / self.seconds:.0f}/s"
+
+
+class Shop:
+    def __init__(self, lab: RunningLab) -> None:
+        self.lab, self.holdfast = lab, Holdfast(lab)
+        self.tls = ssl.create_default_context(cadata=lab.run("edge-c1", "cat /etc/holdfast/ca.crt"))
+
+    def send(self, connection: http.client.HTTPConnection, method: str, path: str, **headers: str) -> bytes:
+        """Send a request through the edge, without a retry. Raises OSError unless it succeeds."""
+        if connection.sock is None:
+            plain = socket.create_connection((self.lab.address("edge-c1"), 443), 15)
+            connection.sock = self.tls.wrap_socket(plain, server_hostname=NAME)
+        connection.request(method, path, headers={name.replace("_", "-"): one for name, one in headers.items()})
+        response = connection.getresponse()
+        body = response.read()
+        if response.status != 200:
+            raise OSError(f"HTTP {response.status}")
+        return body
+
+    def request(self, path: str, method: str = "GET", **headers: str) -> bytes:
+        with closing(http.client.HTTPConnection(NAME)) as connection:
+            return self.send(connection, method, path, **headers)
+
+    def versions(self, **headers: str) -> set[str]:
+        """Return the versions that respond to enough requests to reach every host."""
+        return {json.loads(self.request("/api/products", **headers))["version"] for _ in range(9)}
+
+    @contextmanager
+    def load(self, title: str) -> Iterator[Load]:
+        """Send POST requests, which no proxy repeats. One in a hundred stores an order."""
+        load, done, numbers = Load(), threading.Event(), count()
+
+        def client() -> None:
+            with closing(http.client.HTTPConnection(NAME)) as connection:
+                while not done.wait(load.started + (number := next(numbers)) / RATE - time.monotonic()):
+                    try:
+                        body = self.send(connection, "POST", f"/api/{'quotes' if number % 100 else 'orders'}/Rope")
+                        load.responses.append((time.monotonic(), json.loads(body)))
+                    except (OSError, http.client.HTTPException) as error:
+                        load.failures.append((time.monotonic(), str(error)))
+                        connection.close()
+
+        with ThreadPoolExecutor(CLIENTS) as pool:
+            clients = [pool.submit(client) for _ in range(CLIENTS)]
+            try:
+                yield load
+            finally:
+                done.set()
+                load.seconds = time.monotonic() - load.started
+        for one in clients:
+            one.result()
+        print(f"{title}: {load}")
+
+    def build(self, version: str, **additions: str) -> str:
+        """Build a version of the example, with lines appended to these modules. Return the version."""
+        with tempfile.TemporaryDirectory() as directory:
+            source = Path(shutil.copytree(ROOT / "examples/shop", Path(directory, "shop")))
+            for module, lines in additions.items():
+                with (source / f"api/shop/{module}.py").open("a", encoding="utf-8") as file:
+                    file.write(lines)
+            assert_succeeded(self.lab.command(source / "build.sh", version, self.lab.inventory / "files/dist"))
+        return version
+
+    def release(self, version: str, *options: str, code: int = 0) -> str:
+        """Release a version of the API, and return the output without line breaks."""
+        return " ".join(self.holdfast("release", "shop_api", version, *options, code=code).split())
+
+    def history(self) -> dict[str, Any]:
+        return dict(self.holdfast.json("releases", "shop_api"))
+
+    def sql(self, query: str) -> list[str]:
+        return self.lab.run("data-c1", "runuser -u postgres -- psql -XAt shop", query).split()
+
+    def processes(self, host: str) -> int:
+        """Return how many slots of the API are running on a host."""
+        states = self.lab.run(host, "systemctl is-active app-shop_api-blue app-shop_api-green", check=False)
+        return states.split().count("active")
+
+
+@pytest.fixture(scope="session")
+def shop(lab: RunningLab) -> Shop:
+    return Shop(lab)

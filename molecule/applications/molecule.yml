@@ -1,0 +1,13 @@
+---
+# The example shop: releases with each strategy under load, bad versions, killed runs, a rotation and a replaced host.
+scenario:
+  name: applications
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/applications
+  env:
+    HOLDFAST_SITE: applications
+  playbooks:
+    prepare: prepare.yml

@@ -1,0 +1,65 @@
+# Copyright: (c) 2026, Holdfast contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a site derives from the files in apps/."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from molecule.applications.conftest import HOSTS, NAME, Shop
+from tests import logins
+from tests.lab.running import ROOT
+from tests.waiting import eventually
+
+
+def test_an_order_through_the_edge_is_stored_and_shipped_by_the_worker(shop: Shop) -> None:
+    number = json.loads(shop.request("/api/orders/Anchor", "POST"))["id"]
+    query = f"SELECT shipped_by FROM orders WHERE id = {number}"
+    eventually(lambda: shop.sql(query) == ["1.0.0"], 30, "the order is shipped")
+    assert shop.sql("SELECT version FROM migrations") == ["1.0.0"]
+
+
+def test_a_customer_orders_in_a_browser(shop: Shop) -> None:
+    with logins.interactive({NAME: shop.lab.address("edge-c1")}) as browser:
+        page = browser.new_page(ignore_https_errors=True)
+        page.goto(f"https://{NAME}/any/page")
+        page.get_by_role("button", name="Order Shackle").click()
+        page.locator("#orders").get_by_text("Shackle").wait_for()
+        assert page.get_by_role("status").inner_text() == "API version 1.0.0"
+        page.screenshot(path=Path(ROOT, ".cache/reports/shop.png"))
+    with pytest.raises(OSError, match="404"):
+        shop.request("/missing.js")
+
+
+def test_the_environment_arrives_as_written_and_only_root_reads_its_file(shop: Shop) -> None:
+    text = shop.lab.run("other-c1", "cat /proc/$(systemctl show --value -p MainPID app-shop_worker)/environ")
+    environment = dict(pair.split("=", 1) for pair in text.split("\0") if pair)
+    assert environment["GREETING"] == '100% "$5" `off` \\ {{ now }}\nsecond line'
+    assert environment["DATABASE_ADDRESS"] == "postgresql.applications.internal:5000"
+    assert environment["SIGNING_KEY"] == shop.lab.secret("shop_worker/signing_key")
+    assert environment["USER"] == "app-shop_worker"
+    assert shop.lab.run("other-c1", "stat -c %U:%a /etc/holdfast/apps/shop_worker/environment") == "root:600\n"
+
+
+def test_the_job_is_scheduled_and_runs(shop: Shop) -> None:
+    assert "03:00:00" in shop.lab.run("other-c1", "systemctl list-timers app-shop_cleanup.timer")
+    shop.sql("INSERT INTO orders (product, at) VALUES ('Old', now() - interval '2 years')")
+    shop.lab.run("other-c1", "systemctl start app-shop_cleanup.service")
+    assert shop.sql("SELECT id FROM orders WHERE product = 'Old'") == []
+
+
+def test_the_firewall_admits_the_edge_but_not_the_database(shop: Shop) -> None:
+    command = f"timeout 2 bash -c '</dev/tcp/{shop.lab.address('app-a1')}/8000' && echo open"
+    assert [shop.lab.run(host, command, check=False) for host in ("edge-c1", "data-c1")] == ["open\n", ""]
+
+
+def test_status_has_a_row_for_each_application(shop: Shop) -> None:
+    services = shop.holdfast.services()
+    assert {name: one["state"] for name, one in services.items() if name.startswith("shop")} == dict.fromkeys(
+        ("shop_api", "shop_cleanup", "shop_web", "shop_worker"), "healthy"
+    )
+    assert [member["host"] for member in services["shop_api"]["members"]] == HOSTS
