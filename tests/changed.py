@@ -153,7 +153,7 @@ def scenario_uses(path: str, files: Mapping[str, str]) -> Iterator[str]:
     if path.endswith("/converge.yml"):
         yield site
         if any(file.startswith(site.replace("site.yml", "apps/")) for file in files):
-            yield from ("roles/_application", *(file for file in files if file.startswith("examples/")))
+            yield from ("roles/application", *(file for file in files if file.startswith("examples/")))
         if "playbooks/site.yml" in text:
             yield from (f"roles/{name}" for name in site_services(site, files))
     others = re.findall(r"\s\.\./(\w+)/", text)

@@ -19,7 +19,7 @@ from .._site.quantities import converted
 
 SUFFIX = ".app.yml"
 #: The role that all applications share.
-ROLE = "_application"
+ROLE = "application"
 #: An application with a port has two slots, so that a new version starts beside the old one.
 SLOTS = ("blue", "green")
 

@@ -36,7 +36,10 @@ TRACKED = [
     ).stdout.split("\0")
     if name and (ROOT / name).is_file() and not name.startswith(("collections/", "changelogs/changelog.yaml"))
 ]
-ROLES = sorted(path for path in (ROOT / "roles").iterdir() if path.is_dir() and not path.name.startswith("_"))
+#: The roles that are services. All applications share the role `application`.
+ROLES = sorted(
+    path for path in (ROOT / "roles").iterdir() if path.is_dir() and path.name not in ("_common", "application")
+)
 YAML_WITH_TASKS = [
     path
     for path in TRACKED

@@ -60,7 +60,7 @@ def test_every_step_of_a_scenario_has_its_playbook(directory):
 
 def test_unknown_scenario_is_rejected(capsys):
     assert command.main(["molecule", "--scenario", "postgres"]) == 2
-    assert "error: SCENARIO=postgres is unknown; known: alerts, base, " in capsys.readouterr().err
+    assert "error: SCENARIO=postgres is unknown; known: alerts, applications, " in capsys.readouterr().err
 
 
 def test_host_scripts_are_found_by_suffix_or_shebang(tmp_path):

@@ -1,5 +1,5 @@
 ---
-rule_files: [../../roles/_application/meta/alerts.yml]
+rule_files: [../../roles/application/meta/alerts.yml]
 evaluation_interval: 1m
 tests:
   # A tenth of the shop's requests fail, and a hundredth of the till's.

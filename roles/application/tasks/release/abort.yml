@@ -15,7 +15,7 @@
     __application_results: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__application_aborted'))) | dict2items }}"
     __application_restored: "{{ __application_results | selectattr('value.serving', 'defined') }}"
     __application_stuck: "{{ __application_results | rejectattr('value.serving', 'defined') | map(attribute='key') }}"
-    __application_cause: "{{ (__application_failed | first).__application_failure }}"
+    __application_cause: "{{ (__application_failed | first)['__application_failure'] }}"
   block:
     - name: Record the failure and release the lock
       holdfast.platform.application:
