@@ -22,6 +22,7 @@ scenarios:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_addons:
+    minutes: 36
     mirror: &addons [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause, seaweedfs]
     vendor: images
     command: go micromamba
