@@ -6,6 +6,7 @@ command: [python, -m, uvicorn, "shop.api:app", --port, "${PORT}", --no-access-lo
 migrate: [python, -m, shop.migrate]
 port: 8000
 smoke: [/api/orders]
+metrics: /api/metrics
 needs: [postgresql/shop]
 route: {site: shop, path: /api/}
 release: {step: 20s}

@@ -166,3 +166,18 @@ def test_a_host_without_the_application_gets_the_current_version(shop: Shop) -> 
     shop.holdfast("deploy", "shop_api", "--limit", "app-a1")
     assert shop.history()["hosts"] == dict.fromkeys(HOSTS, "1.3.0")
     shop.holdfast("verify", "shop_api")
+
+
+def test_a_dead_host_stops_a_release_and_catches_up_after_its_boot(shop: Shop) -> None:
+    assert "Switch zone b to 1.2.0" in shop.release("1.2.0", "--check")
+    shop.lab.stop("app-b1")
+    output = shop.release("1.2.0", code=2)
+    assert "app-b1 is unreachable" in output
+    assert "Rolled back: 1.3.0 runs on app-a1, app-c1" in output
+    shop.release("1.2.0", "--limit", "!app-b1")
+    assert shop.history()["hosts"] == {"app-a1": "1.2.0", "app-b1": None, "app-c1": "1.2.0"}
+    shop.lab.start("app-b1")
+    eventually(lambda: shop.history()["hosts"]["app-b1"] == "1.3.0", 60, "the old version starts at boot")
+    assert "not 1.2.0" in " ".join(shop.holdfast("verify", "shop_api", code=2).split())
+    shop.holdfast("deploy", "shop_api")
+    assert shop.history()["hosts"] == dict.fromkeys(HOSTS, "1.2.0")

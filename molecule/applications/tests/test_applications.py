@@ -63,3 +63,17 @@ def test_status_has_a_row_for_each_application(shop: Shop) -> None:
         ("shop_api", "shop_cleanup", "shop_web", "shop_worker"), "healthy"
     )
     assert [member["host"] for member in services["shop_api"]["members"]] == HOSTS
+
+
+def test_prometheus_scrapes_the_applications_metrics_but_clients_cannot(shop: Shop) -> None:
+    client = f"curl -sS --cacert /etc/holdfast/ca.crt -K - https://{shop.lab.address('edge-c1')}:9090"
+    login = f"user = admin:{shop.lab.secret('prometheus/web')}"
+
+    def hosts() -> list[str]:
+        result = json.loads(shop.lab.run("edge-c1", f"{client}/api/v1/query?query=shop_products", login))
+        return sorted(one["metric"]["host"] for one in result["data"]["result"])
+
+    eventually(lambda: hosts() == HOSTS, 30, "all hosts are scraped")
+    for path in ("/api/metrics", "/api/%6detrics"):
+        with pytest.raises(OSError, match="404"):
+            shop.request(path)

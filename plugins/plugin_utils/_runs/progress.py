@@ -51,9 +51,11 @@ def service_name(roles: Sequence[str], play: str) -> str:
 
     ``roles`` are the names of the task's enclosing roles, innermost first. A shared step belongs to the role that
     called it, so the outermost role counts, without its collection or directory. A task outside any role, or in the
-    shared steps around a service's operation (a role whose name starts with _), belongs to its play.
+    shared steps around a service's operation (a role whose name starts with _), belongs to its play. So does a task
+    of the role that all applications share.
     """
-    services = [name for name in (re.split("[./]", role)[-1] for role in roles) if not name.startswith("_")]
+    names = (re.split("[./]", role)[-1] for role in roles if role != "holdfast.platform.application")
+    services = [name for name in names if not name.startswith("_")]
     return services[-1] if services else play
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 
 from fastapi import FastAPI, HTTPException
+from fastapi.responses import PlainTextResponse
 
 from .database import execute
 
@@ -19,6 +20,12 @@ app = FastAPI(title="Shop")
 async def health() -> str:
     """Report that the process serves. It does not check the database, whose outage would take down every host."""
     return "ready"
+
+
+@app.get("/api/metrics", response_class=PlainTextResponse)
+async def metrics() -> str:
+    """Report the number of products to Prometheus."""
+    return f"shop_products {len(PRICES)}\n"
 
 
 @app.get("/api/products")

@@ -15,6 +15,7 @@ from ansible_collections.holdfast.platform.plugins.plugin_utils._runs import pro
 @pytest.mark.parametrize(
     ("roles", "service"),
     [
+        (["holdfast.platform.application"], "Play name"),
         ([], "Play name"),
         (["holdfast.platform.etcd"], "etcd"),
         (["etcd"], "etcd"),
