@@ -133,7 +133,8 @@ from ..module_utils._application.steps import Steps
 from ..module_utils._etcd.lock import create_lock
 from ..module_utils._host.run import Failed
 
-_TEXT, _FILE = {"type": "str", "required": True}, {"type": "path", "required": True}
+_TEXT = {"type": "str", "required": True}
+_FILE = {"type": "path", "required": True}
 _URLS = {"type": "list", "elements": "str", "required": True}
 _LOGIN = {"ca": _FILE, "user": _TEXT, "password": {**_TEXT, "no_log": True}}
 _ETCD = {

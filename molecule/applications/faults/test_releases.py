@@ -142,6 +142,12 @@ def test_a_rotation_fails_no_request(shop: Shop) -> None:
     eventually(lambda: not shop.sql("SELECT id FROM orders WHERE shipped_by IS NULL"), 30, "the worker has shipped all")
 
 
+def test_a_restart_fails_no_request(shop: Shop) -> None:
+    with shop.load("restart") as load:
+        shop.holdfast("restart", "shop_api", "--host", "app-a1", "--yes")
+    assert load.failures == []
+
+
 def test_a_worker_is_released_and_returns_after_a_bad_version(shop: Shop) -> None:
     shop.holdfast("release", "shop_worker", "1.3.0")
     broken = shop.build("1.7.0", database="raise SystemExit('no driver')")

@@ -28,6 +28,7 @@ class Slot:
         self.link = Path(spec["directory"], name)
         self._started_with = Path(spec["state"], f"{name}.checksum")
         self._expiry = f"app-{spec['name']}-{name}-expiry"
+        self._invocation = ""
 
     def _show(self, name: str) -> str:
         return run(["systemctl", "show", "--value", "-p", name, "--", self.unit]).out.strip()
@@ -70,6 +71,7 @@ class Slot:
         member.prepare([self.unit], enable=False, changed=self.unit.endswith(".timer"))
         inputs = self._inputs()
         member.apply_step(member.Step("start", self.unit), timeout)
+        self._invocation = self._show("InvocationID")
         durable.write(self._started_with, inputs, 0o600)
 
     def stop(self) -> None:
@@ -96,10 +98,17 @@ class Slot:
         urls = (f"http://127.0.0.1:{self.spec['slots'][self.name]['port']}{path}" for path in paths)
         return next(filter(None, (member.probe(member.Ready(url)) for url in urls)), "")
 
+    def _failure(self, reason: str) -> Failed:
+        """Return an error with the log of the process that this object has started, or else with the unit's."""
+        return Failed(f"{reason}\n{last_log_lines(self.unit, 20, self._invocation)}".strip())
+
+    def _exited(self) -> Failed:
+        return self._failure(f"{self.unit} has exited (result: {self._show('Result')})")
+
     def _require_alive(self) -> None:
         """Raise Failed if the process has exited since this class started it."""
         if self._show("ActiveState") != "active" or self._show("NRestarts") not in ("", "0"):
-            raise Failed(f"{self.unit} has exited:\n{last_log_lines(self.unit, 20)}")
+            raise self._exited()
 
     def await_ready(self, *, fresh: bool) -> None:
         """Wait for the health check, then run the smoke tests. fresh: it was just started. Raises Failed."""
@@ -110,13 +119,13 @@ class Slot:
             return self.problem([self.spec["health"]])
 
         if reason := until(poll, self.spec["start_timeout"]):
-            raise Failed(f"not ready after {self.spec['start_timeout']} s: {reason}\n{last_log_lines(self.unit)}")
+            raise self._failure(f"not ready after {self.spec['start_timeout']} s: {reason}")
         if reason := self.problem(self.spec["smoke"]):
-            raise Failed(f"a smoke test failed: {reason}\n{last_log_lines(self.unit)}")
+            raise self._failure(f"a smoke test failed: {reason}")
 
     def watch(self, seconds: float) -> None:
         """Wait, and raise Failed if the process exited meanwhile."""
         invocation = self._show("InvocationID")
         time.sleep(seconds)
         if self._show("InvocationID") != invocation or self._show("ActiveState") != "active":
-            raise Failed(f"{self.unit} has exited:\n{last_log_lines(self.unit, 20)}")
+            raise self._exited()

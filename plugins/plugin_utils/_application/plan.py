@@ -15,7 +15,7 @@ Step = dict[str, Any]
 
 def steps(begun: Mapping[str, Any], zones: Mapping[str, str], percentages: Sequence[int]) -> list[Step]:
     """Return an attempt's steps. begun: the result of the step `begin`. zones: the zone of each host."""
-    hosts, version, strategy = list(zones), begun["release"]["version"], begun["strategy"]
+    hosts, version, strategy = tuple(zones), begun["release"]["version"], begun["strategy"]
 
     def step(title: str, name: str, where: Sequence[str] = hosts, percent: int = 0) -> Step:
         return {"title": title, "step": name, "hosts": list(where), "percent": percent}
@@ -65,6 +65,8 @@ def report(name: str, survey: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]
         for host, version in hosts.items()
         if version != (current or "")
     ]
+    if attempts and attempts[0]["reason"]:
+        lines.append(f"The last attempt failed: {attempts[0]['reason'].splitlines()[0]}")
     return {
         "current": current,
         "previous": previous,

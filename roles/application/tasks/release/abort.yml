@@ -34,3 +34,4 @@
           {% if __application_stuck %}
           Not rolled back: {{ __application_stuck | join(', ') }}. Fix the cause, and run `holdfast deploy {{ application_name }}`.
           {% endif %}
+      when: inventory_hostname == (__application_failed | first).inventory_hostname

@@ -24,13 +24,14 @@
   loop: "{{ [] if ansible_check_mode else __application_plan.steps }}"
   loop_control: {loop_var: __application_step, label: "{{ __application_step.title }}"}
 
-- name: Roll back after a failure
-  ansible.builtin.include_tasks: abort.yml
-  when: __application_failed | length > 0
-
 - name: Show the result
   ansible.builtin.debug:
     msg: >-
       {{ __application_plan.lines if ansible_check_mode
          else application_name ~ ' runs ' ~ __application_plan.release.version ~ ' on ' ~ ansible_play_hosts | join(', ') }}
+  when: __application_failed | length == 0
   run_once: true
+
+- name: Roll back after a failure
+  ansible.builtin.include_tasks: abort.yml
+  when: __application_failed | length > 0
