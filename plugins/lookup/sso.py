@@ -43,6 +43,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ..plugin_utils._edge.kong import protected_hosts
+from ..plugin_utils._edge.routes import with_routes
 from ..plugin_utils._edge.sites import protected_names
 from ..plugin_utils._keycloak import sso
 from ..plugin_utils._site.problems import InvalidError, Problem, plain, schema_problems
@@ -105,7 +106,8 @@ class LookupModule(TrustedRoots):
             [one["fqdn"] for one in self.hosts(CLIENTS[client])],
         )
         if client == sso.PAGES:
-            names = protected_names(self.inventory.setting_of("nginx", "nginx_sites", {}), domain)
+            sites = with_routes(self.inventory.setting_of("nginx", "nginx_sites", {}), self.site_services())
+            names = protected_names(sites, domain)
             hosts = protected_hosts(self.inventory.setting_of("kong", "kong_services", {}), domain)
             urls = [*self._urls(names, "nginx", "https"), *self._urls(hosts, "kong", "https")]
             urls += [f"https://{host}" for host in hosts]  # through a load balancer in front of Kong
