@@ -66,12 +66,11 @@ def test_status_has_a_row_for_each_application(shop: Shop) -> None:
 
 
 def test_prometheus_scrapes_the_applications_metrics_but_clients_cannot(shop: Shop) -> None:
-    client = f"curl -sS --cacert /etc/holdfast/ca.crt -K - https://{shop.lab.address('edge-c1')}:9090"
-    login = f"user = admin:{shop.lab.secret('prometheus/web')}"
+    client = "promtool query instant -o json --http.config.file=/etc/holdfast/prometheus/client.yml"
+    command = f"{client} https://{shop.lab.address('edge-c1')}:9090 shop_products"
 
     def hosts() -> list[str]:
-        result = json.loads(shop.lab.run("edge-c1", f"{client}/api/v1/query?query=shop_products", login))
-        return sorted(one["metric"]["host"] for one in result["data"]["result"])
+        return sorted(one["metric"]["host"] for one in json.loads(shop.lab.run("edge-c1", command)))
 
     eventually(lambda: hosts() == HOSTS, 30, "all hosts are scraped")
     for path in ("/api/metrics", "/api/%6detrics"):
