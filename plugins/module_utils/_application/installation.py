@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 import shutil
 from collections.abc import Collection
 from pathlib import Path
 
+from .._bundle.wire import hash_file
 from .._host.directories import make_public
 from .._host.run import Failed, run
 from . import archive
@@ -46,7 +46,7 @@ class Installation:
         if not artifact:
             raise Missing(release)
         name = release["source"].rpartition("/")[2]
-        if (actual := _sha256(Path(artifact))) != release["sha256"]:
+        if (actual := hash_file(Path(artifact))[0]) != release["sha256"]:
             raise Failed(f"{name}: arrived with the checksum {actual} instead of {release['sha256']}")
         self._remove(target.name)
         umask = os.umask(0o022)
@@ -74,14 +74,6 @@ class Installation:
         for marker in self.directory.glob(".*"):
             if marker.name[1:] not in kept:
                 self._remove(marker.name[1:])
-
-
-def _sha256(path: Path) -> str:
-    digest = hashlib.sha256()
-    with path.open("rb") as file:
-        while block := file.read(1 << 20):
-            digest.update(block)
-    return digest.hexdigest()
 
 
 def _install_wheel(file: Path, name: str, target: Path) -> None:

@@ -59,10 +59,7 @@ class Slot:
     def point_at(self, release: Release, directory: Path) -> None:
         """Make the unit's next start use a release."""
         durable.write(Path(self.spec["state"], f"{self.name}.env"), f"APP_VERSION={release['version']}\n")
-        temporary = self.link.with_name(f".{self.name}.new")
-        temporary.unlink(missing_ok=True)
-        temporary.symlink_to(directory)
-        temporary.replace(self.link)
+        durable.symlink(self.link, directory)
 
     def start(self, release: Release, directory: Path, timeout: float = 90) -> None:
         """Start a release in the stopped slot. Raises Failed."""

@@ -107,10 +107,11 @@ class Steps:
             if not self.check and self.instance.applied()[0] != history.revision:
                 self.instance.record(history)
             return {}
-        if not self.check:
-            with self._locked() as history:
-                self._restore(self._current(history) or release, history)
-        return {"changed": True} if self.check else {"changed": True, "locked": True}
+        if self.check:
+            return {"changed": True}
+        with self._locked() as history:
+            self._restore(self._current(history) or release, history)
+        return {"changed": True, "locked": True}
 
     def begin(self) -> Result:
         """Take the lock, and record the attempt. Return its release, its strategy, and whether it needs a migration."""
@@ -136,8 +137,7 @@ class Steps:
         migrate = migrate and not any(is_same(one, release) for one in history.stack)
         migrate = migrate and history.needs_migration(release, self.params["migration"])
         history.begin(operation, release, strategy, self.lock.me.controller)
-        plan = {"release": release, "previous": history.current, "strategy": strategy, "migrate": migrate}
-        return {"changed": True, "operation": operation, **plan}
+        return {"changed": True, "operation": operation, "release": release, "strategy": strategy, "migrate": migrate}
 
     def install(self) -> Result:
         """Install the release."""

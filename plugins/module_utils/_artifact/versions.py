@@ -28,7 +28,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import IO, Any
 
-from .._host import directories
+from .._host import directories, durable
 from .._host.run import Failed
 from . import elf
 
@@ -268,12 +268,12 @@ class Host:
     def _activate(self, step: Step) -> None:
         current = step.target.parent / "current"
         if step.before != step.target.name:
-            _replace_symlink(current, Path(step.target.name))
+            durable.symlink(current, Path(step.target.name))
             os.utime(step.target)  # record the activation time, which determines the versions to keep
         if step.link:
             step.wanted.directory.mkdir(parents=True, exist_ok=True)
         for name in step.link:
-            _replace_symlink(step.wanted.directory / name, self._link(step.wanted, name))
+            durable.symlink(step.wanted.directory / name, self._link(step.wanted, name))
         for path in step.unlink:
             path.unlink()
 
@@ -300,14 +300,6 @@ def _recorded_binaries(place: Path) -> dict[str, Any]:
         return dict(json.loads((place / RECORD).read_text(encoding="utf-8"))["programs"])
     except (OSError, ValueError):
         return {}
-
-
-def _replace_symlink(link: Path, target: Path) -> None:
-    """Create or retarget a symlink atomically."""
-    staging = link.with_name(f".{link.name}.new")
-    staging.unlink(missing_ok=True)
-    staging.symlink_to(target)
-    staging.replace(link)
 
 
 @contextmanager

@@ -31,3 +31,11 @@ def write(path: Path, text: str, mode: int | None = None, owner: tuple[int, int]
     except OSError:
         temporary.unlink(missing_ok=True)
         raise
+
+
+def symlink(link: Path, target: Path) -> None:
+    """Create or retarget a symlink atomically."""
+    staging = link.with_name(f".{link.name}.new")
+    staging.unlink(missing_ok=True)
+    staging.symlink_to(target)
+    staging.replace(link)

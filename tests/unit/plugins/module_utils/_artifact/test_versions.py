@@ -208,7 +208,7 @@ def test_interrupted_install_is_completed_by_the_next_run(site: Site, monkeypatc
         raise KeyboardInterrupt
 
     with monkeypatch.context() as patched:
-        patched.setattr(artifact, "_replace_symlink", killed)
+        patched.setattr(artifact.durable, "symlink", killed)
         with pytest.raises(KeyboardInterrupt):
             site.apply(wanted)
     assert site.used()["one"] == "one 1.0.0"
