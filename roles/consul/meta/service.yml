@@ -38,6 +38,12 @@ inputs:
   consul_tokens: {secret: str, policies: words, roles: words, services: words}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/consul/]}
+provides:
+  secret: {alphabet: uuid, rotation: dual}
+  settings: {prefix: $name/}
+  variables:
+    consul_policies: {$user: {rules: 'key_prefix "$name/" { policy = "read" }'}}
+    consul_tokens: {$user: {secret: $secret, policies: [$user]}}
 connects: {etcd: client}
 backup: {method: restic, every: 1h}
 standby: {method: restore}

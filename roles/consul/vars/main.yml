@@ -92,9 +92,9 @@ __consul_state: >-
   {{ __consul_access | combine({
        'owner': consul_datacenter,
        'author': lookup('holdfast.platform.controller'),
-       'policies': consul_policies | combine(__consul_own_policies),
+       'policies': lookup('holdfast.platform.provided', 'consul_policies', consul_policies) | combine(__consul_own_policies),
        'roles': consul_roles,
-       'acl_tokens': lookup('holdfast.platform.accounts', 'consul', consul_tokens | combine(__consul_own_tokens)),
+       'acl_tokens': lookup('holdfast.platform.accounts', 'consul', __consul_site_tokens | combine(__consul_own_tokens)),
        'config_entries': consul_config_entries,
        'intentions': consul_intentions,
        'queries': consul_queries,
@@ -103,6 +103,8 @@ __consul_state: >-
        'kv_exports': query('holdfast.platform.documents', consul_kv_files | holdfast.platform.listed, variable='consul_kv_files'),
        'gossip': [consul_gossip_keys] | flatten,
        'former_gossip': query('holdfast.platform.secret', 'consul/gossip', version='others') | difference([consul_gossip_keys] | flatten)}) }}
+# The site's tokens, and those that applications ask for.
+__consul_site_tokens: "{{ lookup('holdfast.platform.provided', 'consul_tokens', consul_tokens) }}"
 __consul_own_policies:
   holdfast-agent:
     description: Servers register themselves
