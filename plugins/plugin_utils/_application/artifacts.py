@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import tempfile
 from collections.abc import Iterator, Mapping
@@ -49,7 +48,7 @@ def resolve(application: Mapping[str, Any], given: Mapping[str, Any]) -> dict[st
     if problems := schema_problems(document | ({"sha256": checksum} if checksum else {}), "application", ""):
         fixes = {"version": "use letters, digits and . _ + -, as a string"}
         raise InvalidError(
-            Problem("the command line", f"release_{one.key}", _shown(one), one.reason, fixes.get(one.key, one.fix))
+            Problem("the command line", f"release_{one.key}", one.value, one.reason, fixes.get(one.key, one.fix))
             for one in problems
         )
     source = str(document["artifact"]).replace("{version}", version)
@@ -61,11 +60,6 @@ def resolve(application: Mapping[str, Any], given: Mapping[str, Any]) -> dict[st
         except Failed as error:
             raise Failed(f"no checksum for {source}: {error}. Add --sha256, or publish that file") from error
     return {"version": str(version), "sha256": str(checksum).lower(), "source": source}
-
-
-def _shown(problem: Problem) -> Any:
-    """Return a problem's value without the login in a URL."""
-    return re.sub("//[^/]*@", "//", problem.value) if isinstance(problem.value, str) else problem.value
 
 
 def file_name(source: str) -> str:

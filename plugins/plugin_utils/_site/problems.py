@@ -61,8 +61,8 @@ def abridged(lines: Sequence[str]) -> list[str]:
 
 
 def format_value(value: Any) -> str:
-    """Format a value for a message, as JSON of at most 60 characters."""
-    text = json.dumps(value, default=str, ensure_ascii=False)
+    """Format a value for a message, as JSON of at most 60 characters, without the login of a URL."""
+    text = re.sub(r'://[^/"]*@', "://***@", json.dumps(value, default=str, ensure_ascii=False))
     return text if len(text) <= 60 else f"{text[:57]}..."
 
 
