@@ -14,17 +14,17 @@ zones:
 pools:
   app:
     tier: app
-    services: [shop_api]
+    services: [shop_api, shop_cleanup, consul_agent]
     generate: {zones: [a, b, c], per_zone: 1, first: 21}        # app-a1 is 10.88.1.21
   other:                                                        # one host each, so that the site fits on two cores
     tier: app
-    services: [shop_web, shop_worker, shop_cleanup]
+    services: [shop_web, shop_worker]
     generate: {zones: [c], per_zone: 1, first: 31}              # other-c1 is 10.88.3.31
   data:
     tier: data
-    services: [etcd, postgresql]
+    services: [etcd, postgresql, redis, rabbitmq, consul, elasticsearch, logs]
     generate: {zones: [c], per_zone: 1, first: 11}              # data-c1 is 10.88.3.11
   edge:
     tier: edge
-    services: [nginx, prometheus]
+    services: [nginx, prometheus, jaeger]
     generate: {zones: [c], per_zone: 1, first: 41}              # edge-c1 is 10.88.3.41

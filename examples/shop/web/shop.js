@@ -12,25 +12,31 @@ function item(...children) {
   return element;
 }
 
-async function showOrders() {
-  const orders = await request("orders");
-  document.querySelector("#orders").replaceChildren(...orders.map((order) => item(`No. ${order.id}: ${order.product}`)));
-}
-
 function showError(error) {
   status.textContent = error.message;
 }
 
-async function start() {
-  const { version, prices } = await request("products");
-  status.textContent = `API version ${version}`;
-  for (const [product, price] of Object.entries(prices)) {
-    const button = document.createElement("button");
-    button.textContent = `Order ${product}`;
-    button.onclick = () => request(`orders/${product}`, "POST").then(showOrders).catch(showError);
-    document.querySelector("#products").append(item(`${product}, ${price} EUR`, button));
-  }
-  await showOrders();
+async function order(product) {
+  const { id, request_id } = await request(`orders/${product}`, "POST");
+  await show();
+  status.textContent = `Order ${id} was request ${request_id}`;
 }
 
-start().catch(showError);
+function offer(product, price, sold = 0) {
+  const button = document.createElement("button");
+  button.textContent = `Order ${product}`;
+  button.onclick = () => order(product).catch(showError);
+  return item(`${product}, ${price} EUR, ${sold} sold`, button);
+}
+
+async function show() {
+  const [{ version, prices, sold, free_shipping }, orders] = await Promise.all([request("products"), request("orders")]);
+  const offers = Object.entries(prices).map(([product, price]) => offer(product, price, sold[product]));
+  const lines = orders.map(({ id, product, shipped }) => item(`No. ${id}: ${product}, ${shipped ? "shipped" : "open"}`));
+  document.querySelector("#shipping").hidden = !free_shipping;
+  document.querySelector("#products").replaceChildren(...offers);
+  document.querySelector("#orders").replaceChildren(...lines);
+  status.textContent = `API version ${version}`;
+}
+
+show().catch(showError);

@@ -1,12 +1,12 @@
 ---
-artifact: files/dist/shop-{version}-py3-none-any.whl
+artifact: files/dist/shop-api-{version}.tar.gz
 version: "1.0.0"
-packages: [python3-fastapi, python3-psycopg2, python3-uvicorn]
-command: [python, -m, uvicorn, "shop.api:app", --port, "${PORT}", --no-access-log]
-migrate: [python, -m, shop.migrate]
+packages: [python3-fastapi, python3-pika, python3-psycopg2, python3-redis, python3-uvicorn]
+command: [python3, -m, uvicorn, "shop.api:app", --port, "${PORT}", --no-access-log]
+migrate: [python3, -m, shop.migrate]
 port: 8000
-smoke: [/api/orders]
+smoke: [/api/orders, /api/products]
 metrics: /api/metrics
-needs: [postgresql/shop]
+needs: [postgresql/shop, redis/shop, rabbitmq/shop, consul/shop]
 route: {site: shop, path: /api/}
 release: {step: 20s}

@@ -1,9 +1,9 @@
 ---
-artifact: files/dist/shop-{version}-py3-none-any.whl
+artifact: files/dist/shop-worker-{version}.tar.gz
 version: "1.0.0"
-packages: [python3-fastapi, python3-psycopg2, python3-uvicorn]
-command: [python, -m, shop.worker]
-needs: [postgresql/shop]
+packages: [nodejs]
+command: [node, worker.js]
+needs: [postgresql/shop, rabbitmq/shop]
 secrets: {signing_key: {}}
 env: {GREETING: "100% \"$5\" `off` \\ {{ now }}\nsecond line"}
 env_templates: {DATABASE_ADDRESS: "${POSTGRESQL_HOST}:${POSTGRESQL_PORT}"}

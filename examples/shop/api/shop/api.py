@@ -5,15 +5,24 @@
 
 from __future__ import annotations
 
+import json
 import os
 
-from fastapi import FastAPI, HTTPException
+from fastapi import FastAPI, HTTPException, Request
 from fastapi.responses import PlainTextResponse
+from opentelemetry import propagate
+from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
+from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.sdk.trace.export import BatchSpanProcessor
 
 from .database import execute
+from .services import SOLD, flag, publish, redis
 
 PRICES = {"Rope": 24, "Anchor": 120, "Shackle": 9}
 app = FastAPI(title="Shop")
+provider = TracerProvider()
+provider.add_span_processor(BatchSpanProcessor(OTLPSpanExporter()))
+tracer = provider.get_tracer("shop")
 
 
 @app.get("/health")
@@ -29,9 +38,14 @@ async def metrics() -> str:
 
 
 @app.get("/api/products")
-async def products() -> dict[str, object]:
-    """List the prices, with the version that responds."""
-    return {"version": os.environ["APP_VERSION"], "prices": PRICES}
+def products() -> dict[str, object]:
+    """List the prices and the sales, with the version that responds."""
+    return {
+        "version": os.environ["APP_VERSION"],
+        "prices": PRICES,
+        "sold": {product.decode(): int(count) for product, count in redis.hgetall(SOLD).items()},
+        "free_shipping": flag("free-shipping"),
+    }
 
 
 @app.post("/api/quotes/{product}")
@@ -45,14 +59,19 @@ async def quote(product: str) -> dict[str, object]:
 @app.get("/api/orders")
 def orders() -> list[dict[str, object]]:
     """List the latest orders."""
-    rows = execute("SELECT id, product FROM orders ORDER BY id DESC LIMIT 5")
-    return [{"id": number, "product": product} for number, product in rows]
+    rows = execute("SELECT id, product, shipped_by IS NOT NULL FROM orders ORDER BY id DESC LIMIT 5")
+    return [{"id": number, "product": product, "shipped": shipped} for number, product, shipped in rows]
 
 
 @app.post("/api/orders/{product}")
-def order(product: str) -> dict[str, object]:
-    """Store an order."""
+def order(product: str, request: Request) -> dict[str, object]:
+    """Store an order, and queue it for the worker. The edge's request ID leads to its log lines and its trace."""
     if product not in PRICES:
         raise HTTPException(404, "unknown product")
-    ((number,),) = execute("INSERT INTO orders (product) VALUES (%s) RETURNING id", product)
-    return {"version": os.environ["APP_VERSION"], "id": number}
+    request_id = request.headers.get("X-Request-ID")
+    with tracer.start_as_current_span("order", propagate.extract(request.headers)):
+        ((number,),) = execute("INSERT INTO orders (product) VALUES (%s) RETURNING id", product)
+        redis.hincrby(SOLD, product)
+        publish({"id": number, "request_id": request_id})
+    print(json.dumps({"message": f"stored order {number}", "request_id": request_id}))  # noqa: T201 - the log
+    return {"version": os.environ["APP_VERSION"], "id": number, "request_id": request_id}

@@ -1,0 +1,3 @@
+---
+nginx_sites:
+  traces: {paths: {/: {service: jaeger}}}
