@@ -18,8 +18,9 @@ from ..modules.application import ARGUMENTS
 from ..plugin_utils._application import artifacts, gates, layout, plan
 from ..plugin_utils._artifacts import mirror
 from ..plugin_utils._runs import contact, controller, result_file
-from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets import etcd_login
 from ..plugin_utils._secrets.action import SecretsAction
+from ..plugin_utils._secrets.model import Secret
 from ..plugin_utils._secrets.store import read_secret
 from ..plugin_utils._services.catalogue import Service, load
 from ..plugin_utils._site.inventory import Inventory
@@ -72,46 +73,44 @@ class ActionModule(SecretsAction):
             raise AnsibleActionFail(f"release_strategy ({strategy}): {reason}; use rolling")
         if arguments["migration"] not in ("", "rerun", "skip"):
             raise AnsibleActionFail(f"release_migration ({arguments['migration']}): must be rerun or skip")
-        if arguments["release"] and strategy == "canary" and not self._urls("prometheus", "web"):
+        if arguments["release"] and strategy == "canary" and not self._prometheus_urls():
             raise AnsibleActionFail(f"{service.name}: a canary is judged by prometheus, which no host runs")
         begun = self._on_host(service, arguments | {"strategy": strategy})
         if begun.get("failed"):
             return begun
         hosts = self.inventory.hosts(service.name, load(check=False))
         zones = {host["name"]: host["zone"] for host in hosts if host["name"] in self.variables["ansible_play_hosts"]}
-        steps = plan.steps(begun, zones, settings["steps"])
+        steps = plan.steps(begun, zones, settings["steps"], beside=bool(service.ports))
         return begun | {"steps": steps, "lines": [step["title"] for step in steps]}
 
-    def _urls(self, service: str, port: str) -> list[str]:
+    def _prometheus_urls(self) -> list[str]:
         catalogue = load(check=False)
-        number = catalogue.port(service, port, self.inventory.overrides())
-        return list(endpoints(self.inventory.hosts(service, catalogue), number))
+        port = catalogue.port("prometheus", "web", self.inventory.overrides())
+        return list(endpoints(self.inventory.hosts("prometheus", catalogue), port))
 
-    def _login(self, user: str, path: str) -> dict[str, Any]:
-        secret = read_secret(self.store, path, check=bool(self._task.check_mode))
-        account = rotation.credential(user, secret, own=True)
-        return {"user": account.user if account else user, "password": secret.current}
+    def _read(self, path: str) -> Secret:
+        return read_secret(self.store, path, check=bool(self._task.check_mode))
 
     def _on_host(self, service: Service, arguments: dict[str, Any]) -> dict[str, Any]:
-        name, host = service.name, self.variables["inventory_hostname"]
-        if not (members := self._urls("etcd", "client")):
+        name, host, catalogue = service.name, self.variables["inventory_hostname"], load(check=False)
+        etcd = etcd_login.access(service, catalogue, self.inventory, self._read)
+        if not etcd["endpoints"]:
             raise AnsibleActionFail(f"{name}: the release history needs etcd, which no host runs")
-        pki = f"/etc/holdfast/pki/{name}"
-        files = {"ca": f"{pki}/ca.crt", "certificate": f"{pki}/{name}.crt", "key": f"{pki}/{name}.key"}
-        run = {"endpoints": members, "controller": controller.name(), "host": host}
         arguments = arguments | {
-            "spec": layout.specification(service, load(check=False), self.inventory.overrides()),
-            "etcd": files | run | self._login(name, f"{name}/etcd"),
+            "spec": layout.specification(service, catalogue, self.inventory.overrides()),
+            "etcd": etcd | {"controller": controller.name(), "host": host},
         }
         if arguments["step"] == "judge":
-            server = {"urls": self._urls("prometheus", "web"), "ca": files["ca"]}
-            arguments["prometheus"] = server | self._login("admin", "prometheus/web")
+            login = {"user": "admin", "password": self._read("prometheus/web").current}
+            arguments["prometheus"] = login | {"urls": self._prometheus_urls(), "ca": etcd["ca"]}
         try:
             result = self._execute_with_artifact(arguments)
         except AnsibleConnectionFailure as error:
             raise AnsibleActionFail(f"{host} is unreachable: {contact.reason(error)}") from None
         for note in result.pop("notes", ()):
             Display().warning(f"{name}: {note}")
+        if "summary" in result:
+            Display().display(f"{name}: {result['summary']}")
         return result
 
     def _execute_with_artifact(self, arguments: dict[str, Any]) -> dict[str, Any]:

@@ -14,7 +14,8 @@ description:
   - Reads the application from the service catalog. Only the view V(files) reads secrets.
 options:
   _terms:
-    description: The application, and one of the views V(spec), V(files), V(packages), V(logins) and V(declared).
+    description: The application, and one of the views V(spec), V(files), V(units), V(packages), V(logins) and
+      V(declared).
     type: list
     elements: str
     required: true
@@ -43,9 +44,10 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ..plugin_utils._application import environment, layout
-from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets import etcd_login, rotation
 from ..plugin_utils._secrets.lookup import SecretsLookup
-from ..plugin_utils._services import client_settings, provided
+from ..plugin_utils._services import applications, client_settings, provided
+from ..plugin_utils._services.catalogue import Service
 from ..plugin_utils._site.problems import InvalidError, Problem
 
 
@@ -61,7 +63,8 @@ class LookupModule(SecretsLookup):
         spec = layout.specification(service, self.catalogue, self.inventory.overrides())
         views: dict[str, Callable[[], Any]] = {
             "spec": lambda: spec,
-            "files": lambda: layout.bundle_files(spec, self._environment(application)),
+            "files": lambda: layout.bundle_files(spec, self._environment(application)) | self._claim(service, spec),
+            "units": lambda: [*applications.units(application).values(), *filter(None, [spec["proxy"]])],
             "packages": lambda: layout.packages(application),
             "logins": lambda: [
                 {"secret": one.secret, "user": one.user}
@@ -73,6 +76,11 @@ class LookupModule(SecretsLookup):
         if view not in views:
             raise AnsibleError(f"expected one of the views {', '.join(views)}, got {view}")
         return [views[view]()]
+
+    def _claim(self, service: Service, spec: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+        if spec["kind"] != "job":
+            return {}
+        return layout.claim_files(spec, etcd_login.access(service, self.catalogue, self.inventory, self.read))
 
     def _provisions(self, application: Mapping[str, Any]) -> dict[str, provided.Provision]:
         """Return what the application needs, by service."""

@@ -62,7 +62,7 @@ from ansible.errors import AnsibleError
 
 from ..filter.network import endpoints
 from ..plugin_utils._runs import controller
-from ..plugin_utils._secrets import rotation
+from ..plugin_utils._secrets import etcd_login
 from ..plugin_utils._secrets.lookup import SecretsLookup
 
 
@@ -75,41 +75,26 @@ class LookupModule(SecretsLookup):
         (name,) = self.exact_terms(terms, 1, "one service")
         service, overrides = self.catalogue.service(name), self.inventory.overrides()
         members = self.hosts(service.name)
-        etcd = endpoints(self.hosts("etcd"), self.catalogue.port("etcd", "client", overrides))
         use = next((use for use in service.uses if use.of == "etcd" and use.prefixes), None)
-        client_certificate = next(
-            (certificate.name for certificate in service.certificates if "client" in certificate.usage), None
-        )
-        if service.probe is None or client_certificate is None or (locked and not use):
+        is_client = any("client" in certificate.usage for certificate in service.certificates)
+        if service.probe is None or not is_client or (locked and not use):
             raise AnsibleError(
                 f"guard: the descriptor of {service.name} needs `probe`, a certificate with the usage `client`, and "
                 "`uses` of etcd with a prefix for the lock"
             )
         port = self.catalogue.port(service.name, service.probe.port, overrides)
         urls = (f"{url}{service.probe.path}" for url in endpoints(members, port))
-        pki = f"/etc/holdfast/pki/{service.name}"
-        access = {
-            "ca": f"{pki}/ca.crt",
-            "certificate": f"{pki}/{client_certificate}.crt",
-            "key": f"{pki}/{client_certificate}.key",
-        }
         lock: dict[str, Any] = {}
         if locked and use:
-            secret = self.read(f"{service.name}/{use.secret}")
-            account = rotation.credential(service.name, secret, own=True)
-            lock = access | {
-                "endpoints": etcd,
-                "prefix": f"{use.prefixes[0]}guard/",
-                "user": account.user if account else service.name,
-                "password": secret.current,
-            }
+            lock = etcd_login.access(service, self.catalogue, self.inventory, self.read)
+            lock["prefix"] = f"{use.prefixes[0]}guard/"
         return [
             {
                 **({"kind": service.name, "hooks": service.hooks} if service.hooks else {"kind": "replicas"}),
                 "name": self.variables["inventory_hostname"],
                 "controller": controller.name(),
                 "members": dict(zip((host["name"] for host in members), urls, strict=True)),
-                "access": access,
+                "access": etcd_login.client_files(service),
                 "program": self.get_option("program"),
                 **({"lock": lock} if lock else {}),
             }

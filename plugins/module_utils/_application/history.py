@@ -102,7 +102,7 @@ class History:
                 f"the migration of {release['version']} was started on {earlier['host']}, and its result is unknown. "
                 "Check its journal there and the database, then add --migration rerun or --migration skip"
             )
-        return earlier.get("state") != "done" and decision != "skip"
+        return earlier.get("state") != "done" and (earlier.get("state"), decision) != ("started", "skip")
 
 
 def is_same(one: Release | None, other: Release | None) -> bool:

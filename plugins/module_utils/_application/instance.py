@@ -139,12 +139,16 @@ class WebInstance(Instance):
         self.proxy.mark_up(slot.name)
         return slot
 
+    def _require_canary_alive(self, release: Release) -> None:
+        """Raise Failed if this release is the canary and has crashed, so that it does not start over."""
+        route, other = self.proxy.route(), self._others()[0]
+        if route.percent and route.canary == other.name and other.release == identity(release):
+            other.await_ready(fresh=True)
+
     def split(self, release: Release, percent: int) -> None:
         """Send a share of the requests to a release."""
-        route, others = self.proxy.route(), self._others()
-        if route.percent and route.canary == others[0].name and others[0].release == identity(release):
-            others[0].await_ready(fresh=True)  # a canary that has crashed since the last step must not start over
-        elif not route.percent:
+        self._require_canary_alive(release)
+        if not self.proxy.route().percent:
             self.proxy.clear_statistics()
         slot, deadline = self.stage(release), int(time.time()) + self.spec["release"]["step"] + CANARY_GRACE
         # A host without a stable version has nothing else to serve.
@@ -152,6 +156,8 @@ class WebInstance(Instance):
 
     def switch(self, release: Release, *, watch: bool) -> None:
         """See Instance."""
+        if watch:
+            self._require_canary_alive(release)
         before, slot = self.active(), self.stage(release)
         self.proxy.set_route(Route(slot.name))
         self._enable(slot)

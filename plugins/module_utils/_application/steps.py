@@ -193,16 +193,19 @@ class Steps:
         return {"changed": True}
 
     def commit(self) -> Result:
-        """Make the release the current one."""
+        """Make the release the current one, and release the lock."""
         with self._attempt() as (history, _):
             history.commit(self.instance.applied()[0])
             self._write(history)
+        self.lock.release()
         return {"changed": True}
 
     def retire(self) -> Result:
         """Stop the old version, now or after the time that a blue-green release keeps it."""
-        with self._locked() as history:
-            if not history.pending:
+        # Another run may have begun. It needs the host's lock for each step, and retires the old version itself.
+        with directories.locked(Path(self.spec["state"])):
+            history = self._read()
+            if not history.pending and history.log[-1]["run"] == self.lock.me.controller:
                 self.instance.retire(keep=history.log[-1]["strategy"] == "blue-green")
                 self.instance.record(history, force=True)
         return {"changed": True}

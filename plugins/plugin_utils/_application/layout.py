@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -76,6 +77,16 @@ def bundle_files(spec: Mapping[str, Any], environment: Mapping[str, str]) -> dic
         files[f"{UNITS}/{proxy}"] = {"template": "_proxy.service.j2", "unit": proxy, "effect": "reload"}
         files[f"{spec['config']}/haproxy.cfg"] = {"template": "_haproxy.cfg.j2", "unit": proxy, "effect": "reload"}
     return files
+
+
+def claim_files(spec: Mapping[str, Any], etcd: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """Return the further files of a job, which let only one host run it. etcd: the access to etcd."""
+    settings = {**etcd, "name": spec["name"], "schedule": spec["schedule"]}
+    return {
+        f"{spec['config']}/claim.json": {"content": json.dumps(settings), "mode": "0600"},
+        f"{spec['config']}/claim.py": {"template": "_claim.py.j2"},
+        f"{UNITS}/app-{spec['name']}-claim.service": {"template": "_claim.service.j2"},
+    }
 
 
 def packages(application: Application) -> list[str]:

@@ -13,8 +13,13 @@ from .._runs import columns, human
 Step = dict[str, Any]
 
 
-def steps(begun: Mapping[str, Any], zones: Mapping[str, str], percentages: Sequence[int]) -> list[Step]:
-    """Return an attempt's steps. begun: the result of the step `begin`. zones: the zone of each host."""
+def steps(
+    begun: Mapping[str, Any], zones: Mapping[str, str], percentages: Sequence[int], *, beside: bool
+) -> list[Step]:
+    """Return an attempt's steps.
+
+    begun: the result of the step `begin`. zones: the zone of each host. beside: two versions can run on a host.
+    """
     hosts, version, strategy = tuple(zones), begun["release"]["version"], begun["strategy"]
 
     def step(title: str, name: str, where: Sequence[str] = hosts, percent: int = 0) -> Step:
@@ -23,7 +28,7 @@ def steps(begun: Mapping[str, Any], zones: Mapping[str, str], percentages: Seque
     planned = [step(f"Install {version}", "install")] if begun["operation"] == "release" else []
     if begun["migrate"]:
         planned.append(step(f"Run the migration on {hosts[0]}", "migrate", hosts[:1]))
-    if strategy == "blue-green":
+    if strategy in ("rolling", "blue-green") and beside:
         planned.append(step(f"Start and test {version} beside the old version", "stage"))
     for percent in percentages if strategy == "canary" else ():
         planned.append(step(f"Send {percent} % of the requests to {version}", "split", percent=percent))
@@ -38,7 +43,6 @@ def steps(begun: Mapping[str, Any], zones: Mapping[str, str], percentages: Seque
         *planned,
         step(f"Record {version} as the current version", "commit", hosts[:1]),
         step("Retire the old version", "retire"),
-        step("Release the lock", "finish", hosts[:1]),
     ]
 
 

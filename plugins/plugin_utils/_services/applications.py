@@ -106,13 +106,14 @@ def descriptor(application: Mapping[str, Any], role: Path) -> dict[str, Any]:
     name, is_web = application["name"], application["kind"] == "web"
     shared = json.loads(json.dumps(read(role / "meta/descriptor.yml")).replace("$name", name))
     slots, own = list(units(application).values()), f"app-{name}.service"
+    helpers = ["migrate", *(["claim"] if application["kind"] == "job" else [])]
     document: dict[str, Any] = shared["all"] | {
         "title": name,
         "needs": application["needs"],
         "secrets": application["secrets"] | shared["all"]["secrets"],
         "certificates": {name: {"owner": "root", "usage": ["client"]}},
         "units": [own, *slots] if is_web else slots,
-        "logs": {"units": [own, *(slots if is_web else ()), f"app-{name}-migrate.service"]},
+        "logs": {"units": [own, *(slots if is_web else ()), *(f"app-{name}-{one}.service" for one in helpers)]},
     }
     if not is_web:
         return document

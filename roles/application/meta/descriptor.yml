@@ -9,7 +9,7 @@ all:
   uses:
     etcd: {secret: etcd, prefixes: [/holdfast/$name/]}      # the release history and the lock
   connects: {etcd: client}
-  operations: [main, verify, rotate, release, rollback, releases]
+  operations: [main, verify, rotate, remove, release, rollback, releases]
   last: [rotate]      # services must accept a new value before their clients use it
 web:
   flows: [{from: [kong, nginx, tier/app, "$name"], to: web}]

@@ -63,7 +63,9 @@ def test_the_document_stays_small() -> None:
     ("state", "decision", "needed"),
     [
         ("", "", True),
+        ("", "skip", True),
         ("failed", "", True),
+        ("failed", "skip", True),
         ("done", "rerun", False),
         ("started", "rerun", True),
         ("started", "skip", False),

@@ -47,6 +47,7 @@ def test_an_application_follows_what_it_needs_and_takes_part_in_its_rotation(tmp
         ({"command": "run --fast"}, "must be a list"),
         ({"command": None}, "command: an application has either"),
         ({"artifact": "http://example.org/a.tar"}, "artifact"),
+        ({"artifact": "https://me:hidden@example.org/a.tar"}, 'artifact ("https://***@example.org/a.tar")'),
         ({"helth": "/"}, "did you mean 'health'"),
         ({"port": None, "route": {"site": "shop"}}, "route: needs a port"),
         ({"schedule": "daily"}, "a scheduled job has no port"),
@@ -99,16 +100,16 @@ def test_an_invalid_variable_is_refused(tmp_path, changes, message) -> None:
 @pytest.mark.parametrize(
     ("strategy", "middle"),
     [
-        ("rolling", "switch:a1,a2 switch:b1"),
+        ("rolling", "stage:b1,a1,a2 switch:a1,a2 switch:b1"),
         ("blue-green", "stage:b1,a1,a2 switch:b1,a1,a2"),
         ("canary", "split:b1,a1,a2 judge:b1 switch:b1,a1,a2"),
     ],
 )
 def test_the_migration_comes_before_any_traffic_and_the_commit_after_all(strategy, middle) -> None:
     begun = {"release": {"version": "2"}, "strategy": strategy, "operation": "release", "migrate": True}
-    steps = plan.steps(begun, {"b1": "b", "a1": "a", "a2": "a"}, [5])
+    steps = plan.steps(begun, {"b1": "b", "a1": "a", "a2": "a"}, [5], beside=True)
     assert " ".join(f"{one['step']}:{','.join(one['hosts'])}" for one in steps) == (
-        f"install:b1,a1,a2 migrate:b1 {middle} commit:b1 retire:b1,a1,a2 finish:b1"
+        f"install:b1,a1,a2 migrate:b1 {middle} commit:b1 retire:b1,a1,a2"
     )
 
 
