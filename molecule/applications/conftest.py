@@ -31,6 +31,7 @@ from tests.runs import assert_succeeded
 NAME = "shop.applications.internal"
 HOSTS = ["app-a1", "app-b1", "app-c1"]
 RATE, CLIENTS = 200, 20
+CACHES = shutil.ignore_patterns("__pycache__", "node_modules")
 
 
 @dataclass
@@ -57,6 +58,7 @@ class Load:
 class Shop:
     def __init__(self, lab: RunningLab) -> None:
         self.lab, self.holdfast = lab, Holdfast(lab)
+        self.dist = lab.inventory / "files/dist"
         self.tls = ssl.create_default_context(cadata=lab.run("edge-c1", "cat /etc/holdfast/ca.crt"))
 
     def send(self, connection: http.client.HTTPConnection, method: str, path: str, **headers: str) -> bytes:
@@ -105,14 +107,14 @@ class Shop:
             one.result()
         print(f"{title}: {load}")
 
-    def build(self, version: str, **additions: str) -> str:
-        """Build a version of the example, with lines appended to these modules. Return the version."""
+    def build(self, version: str, part: str = "api", **additions: str) -> str:
+        """Build a version of one part of the example, with lines appended to these modules. Return the version."""
         with tempfile.TemporaryDirectory() as directory:
-            source = Path(shutil.copytree(ROOT / "examples/shop", Path(directory, "shop")))
+            source = Path(shutil.copytree(ROOT / "examples/shop", Path(directory, "shop"), ignore=CACHES))
             for module, lines in additions.items():
-                with (source / f"api/shop/{module}.py").open("a", encoding="utf-8") as file:
+                with next((source / part).rglob(f"{module}.*")).open("a", encoding="utf-8") as file:
                     file.write(lines)
-            assert_succeeded(self.lab.command(source / "build.sh", version, self.lab.inventory / "files/dist"))
+            assert_succeeded(self.lab.command(source / "build.sh", version, self.dist, part))
         return version
 
     def release(self, version: str, *options: str, code: int = 0) -> str:

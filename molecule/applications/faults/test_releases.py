@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import sys
 import tarfile
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -12,7 +13,7 @@ from pathlib import Path
 
 from molecule.applications.conftest import HOSTS, Shop
 from tests.lab.running import ROOT
-from tests.runs import assert_unchanged
+from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
 FAILS_HALF = """
@@ -65,11 +66,11 @@ def test_blue_green_keeps_the_old_version_for_a_rollback(shop: Shop) -> None:
 def test_a_canary_is_promoted_and_a_second_release_is_refused_meanwhile(shop: Shop) -> None:
     version = shop.build("1.3.0")
     with shop.load("canary release") as load, ThreadPoolExecutor() as pool:
-        running = pool.submit(shop.release, version, "--strategy", "canary")
-        eventually(lambda: running.done() or shop.versions(X_Canary="always") == {version}, 120, "the canary runs")
+        releasing = pool.submit(shop.release, version, "--strategy", "canary")
+        eventually(lambda: releasing.done() or shop.versions(X_Canary="always") == {version}, 120, "the canary runs")
         assert shop.versions(X_Canary="never") == {"1.1.0"}
         assert "another controller is active" in shop.release("1.2.0", code=2)
-        running.result()
+        assert "canary at 25 %: " in releasing.result()
     assert load.failures == []
     assert shop.versions(X_Canary="never") == {version}
 
@@ -132,10 +133,12 @@ def test_a_deployment_rolls_back_a_killed_release(shop: Shop) -> None:
 
 
 def test_a_rotation_fails_no_request(shop: Shop) -> None:
+    secrets = "postgresql/shop_app,redis/shop_app,rabbitmq/shop_app,consul/shop_app,shop_cleanup/etcd"
     with shop.load("rotation") as load:
-        shop.holdfast("rotate", "postgresql/shop_app", "--yes")
-        time.sleep(3)  # with the old password revoked
+        shop.holdfast("rotate", secrets, "--yes")
+        time.sleep(3)  # with the old passwords revoked
     assert load.failures == []
+    shop.lab.run("app-a1", "timeout 20 systemctl start app-shop_cleanup-claim.service")
     stored = {str(body["id"]) for _, body in load.responses if "id" in body}
     assert stored
     assert stored <= set(shop.sql("SELECT id FROM orders"))
@@ -148,15 +151,6 @@ def test_a_restart_fails_no_request(shop: Shop) -> None:
     assert load.failures == []
 
 
-def test_a_worker_is_released_and_returns_after_a_bad_version(shop: Shop) -> None:
-    shop.holdfast("release", "shop_worker", "1.3.0")
-    broken = shop.build("1.7.0", database="raise SystemExit('no driver')")
-    assert "no driver" in " ".join(shop.holdfast("release", "shop_worker", broken, code=2).split())
-    shop.request("/api/orders/Anchor", "POST")
-    query = "SELECT shipped_by FROM orders ORDER BY id DESC LIMIT 1"
-    eventually(lambda: shop.sql(query) == ["1.3.0"], 30, "the order is shipped")
-
-
 def test_the_other_hosts_serve_for_one_whose_application_is_down(shop: Shop) -> None:
     shop.lab.run("app-a1", "systemctl stop app-shop_api-blue app-shop_api-green")
     eventually(lambda: shop.holdfast.services()["shop_api"]["state"] == "degraded", 60, "the status shows it")
@@ -166,24 +160,33 @@ def test_the_other_hosts_serve_for_one_whose_application_is_down(shop: Shop) -> 
     assert load.failures == []
 
 
-def test_a_host_without_the_application_gets_the_current_version(shop: Shop) -> None:
-    directories = " ".join(f"{place}/holdfast/apps/shop_api" for place in ("/opt", "/var/lib", "/etc"))
-    shop.lab.run("app-a1", f"systemctl stop app-shop_api; rm -r {directories}")
-    shop.holdfast("deploy", "shop_api", "--limit", "app-a1")
+def test_a_replaced_host_gets_the_current_version(shop: Shop) -> None:
+    with shop.load("removal") as load:
+        shop.holdfast("remove", "app-b1", "--yes")
+    assert load.failures == []
+    assert shop.processes("app-b1") == 0
+    assert_succeeded(shop.lab.command(sys.executable, "-m", "tests.lab", "renew", "app-b1"))
+    shop.holdfast("deploy", "--limit", "app-b1")
     assert shop.history()["hosts"] == dict.fromkeys(HOSTS, "1.3.0")
     shop.holdfast("verify", "shop_api")
 
 
-def test_a_dead_host_stops_a_release_and_catches_up_after_its_boot(shop: Shop) -> None:
-    assert "Switch zone b to 1.2.0" in shop.release("1.2.0", "--check")
-    shop.lab.stop("app-b1")
-    output = shop.release("1.2.0", code=2)
-    assert "app-b1 is unreachable" in output
-    assert "Rolled back: 1.3.0 runs on app-a1, app-c1" in output
-    shop.release("1.2.0", "--limit", "!app-b1")
-    assert shop.history()["hosts"] == {"app-a1": "1.2.0", "app-b1": None, "app-c1": "1.2.0"}
-    shop.lab.start("app-b1")
-    eventually(lambda: shop.history()["hosts"]["app-b1"] == "1.3.0", 60, "the old version starts at boot")
-    assert "not 1.2.0" in " ".join(shop.holdfast("verify", "shop_api", code=2).split())
+def test_a_host_that_dies_in_a_migration_stops_the_release_and_catches_up_after_its_boot(shop: Shop) -> None:
+    version = shop.build("1.8.0", migrate="import time; time.sleep(600)")
+    assert f"Switch zone b to {version}" in shop.release(version, "--check")
+    migrations = f"SELECT version FROM migrations WHERE version = '{version}'"
+    with ThreadPoolExecutor() as pool:
+        releasing = pool.submit(shop.release, version, code=2)
+        eventually(lambda: releasing.done() or shop.sql(migrations), 120, "the migration has started")
+        shop.lab.stop("app-a1")
+    assert "app-a1 is unreachable" in releasing.result()
+    assert "Rolled back: 1.3.0 runs on app-b1, app-c1" in releasing.result()
+    assert "its result is unknown" in shop.release(version, "--limit", "!app-a1", code=2)
+    shop.release(version, "--limit", "!app-a1", "--migration", "skip")
+    assert shop.sql(migrations) == [version]
+    assert shop.history()["hosts"] == {"app-a1": None, "app-b1": version, "app-c1": version}
+    shop.lab.start("app-a1")
+    eventually(lambda: shop.history()["hosts"]["app-a1"] == "1.3.0", 60, "the old version starts at boot")
+    assert f"not {version}" in " ".join(shop.holdfast("verify", "shop_api", code=2).split())
     shop.holdfast("deploy", "shop_api")
-    assert shop.history()["hosts"] == dict.fromkeys(HOSTS, "1.2.0")
+    assert shop.history()["hosts"] == dict.fromkeys(HOSTS, version)

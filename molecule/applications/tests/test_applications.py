@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -29,7 +30,9 @@ def test_a_customer_orders_in_a_browser(shop: Shop) -> None:
         page.goto(f"https://{NAME}/any/page")
         page.get_by_role("button", name="Order Shackle").click()
         page.locator("#orders").get_by_text("Shackle").wait_for()
-        assert page.get_by_role("status").inner_text() == "API version 1.0.0"
+        assert page.get_by_role("status").inner_text().startswith("Order ")
+        assert page.get_by_text("Shackle, 9 EUR, 1 sold").is_visible()
+        assert page.get_by_text("Free shipping").is_visible()
         page.screenshot(path=Path(ROOT, ".cache/reports/shop.png"))
     with pytest.raises(OSError, match="404"):
         shop.request("/missing.js")
@@ -45,11 +48,44 @@ def test_the_environment_arrives_as_written_and_only_root_reads_its_file(shop: S
     assert shop.lab.run("other-c1", "stat -c %U:%a /etc/holdfast/apps/shop_worker/environment") == "root:600\n"
 
 
-def test_the_job_is_scheduled_and_runs(shop: Shop) -> None:
-    assert "03:00:00" in shop.lab.run("other-c1", "systemctl list-timers app-shop_cleanup.timer")
+def test_one_host_runs_the_job_at_its_time_and_any_host_on_request(shop: Shop) -> None:
+    timer = shop.lab.run("app-a1", "systemctl list-timers app-shop_cleanup.timer")
+    assert "03:00:00" in timer
+    assert "app-shop_cleanup-claim.service" in timer
+
+    def runs() -> int:
+        return sum(
+            shop.lab.run(host, "journalctl -o cat -u app-shop_cleanup.service").count("deleted ") for host in HOSTS
+        )
+
     shop.sql("INSERT INTO orders (product, at) VALUES ('Old', now() - interval '2 years')")
-    shop.lab.run("other-c1", "systemctl start app-shop_cleanup.service")
+    with ThreadPoolExecutor() as pool:
+        for _ in ("on time", "late"):
+            list(pool.map(lambda host: shop.lab.run(host, "systemctl start app-shop_cleanup-claim.service"), HOSTS))
+            eventually(runs, 30, "the job has run")
+    shop.lab.run("app-b1", "systemctl start app-shop_cleanup.service")
+    eventually(lambda: runs() > 1, 30, "the job has run on request")
+    assert runs() == 2
     assert shop.sql("SELECT id FROM orders WHERE product = 'Old'") == []
+
+
+def test_a_request_leads_to_its_log_lines_and_its_trace(shop: Shop) -> None:
+    order = json.loads(shop.request("/api/orders/Rope", "POST"))
+    expected = ("path=/api/orders/Rope", f"stored order {order['id']}", f"shipped order {order['id']}", "order took")
+
+    def output() -> str:
+        text = shop.holdfast("logs", "--request", order["request_id"])
+        return text if all(part in " ".join(text.split()) for part in expected) else ""
+
+    print(eventually(output, 90, "the edge's, the API's and the worker's lines and the span arrive", pause=5))
+
+
+def test_consul_has_the_service_and_the_flag(shop: Shop) -> None:
+    addresses = shop.lab.run("other-c1", "getent ahostsv4 shop_api.service.consul | cut -d ' ' -f 1").split()
+    assert set(addresses) == set(map(shop.lab.address, HOSTS))
+    assert json.loads(shop.request("/api/products"))["free_shipping"] is True
+    shop.holdfast("deploy", "consul", "--", "-e", json.dumps({"consul_kv": {"shop/features/free-shipping": False}}))
+    assert json.loads(shop.request("/api/products"))["free_shipping"] is False
 
 
 def test_the_firewall_admits_the_edge_but_not_the_database(shop: Shop) -> None:
