@@ -147,6 +147,18 @@ kubeconfig: venv ## write a kubeconfig for NAME=anna in GROUP=developers, valid 
 evidence: venv ## verify the audit log and show its LAST=20 operations; read-only
 	@$(holdfast) evidence $(call option,last,$(LAST)) -- $(ARGS)
 
+## Applications
+
+.PHONY: release rollback releases
+release: venv ## release version TO=1.4.0 of the application SERVICE=shop; STRATEGY=canary overrides the declared strategy
+	@$(holdfast) release $(service) $(call word_of,$(TO)) $(call option,strategy,$(STRATEGY)) -- $(ARGS)
+
+rollback: venv ## return the application SERVICE=shop to its previous version
+	@$(holdfast) rollback $(service) -- $(ARGS)
+
+releases: venv ## list the releases of the application SERVICE=shop; read-only
+	@$(report) releases $(service) -- $(ARGS)
+
 ## Artifacts: software that the distribution does not package
 
 # The default builds from source, which needs only package registries; FROM=release downloads the vendors' releases.

@@ -1,5 +1,5 @@
 ---
-# The example shop: releases with each strategy under load, bad versions, killed runs, a rotation and a replaced host.
+# The example shop: releases with each strategy under load, bad versions, killed runs, a rotation and lost hosts.
 scenario:
   name: applications
 ansible:

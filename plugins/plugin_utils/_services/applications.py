@@ -90,7 +90,7 @@ def _conflicts(name: str, declared: Mapping[str, Any]) -> Iterator[tuple[str, An
         yield "release.strategy", strategy, "needs a port", "use rolling"
     providers = [request.partition("/")[0] for request in declared.get("needs", ())]
     for provider in sorted({one for one in providers if providers.count(one) > 1}):
-        yield "needs", provider, "is listed more than once", "list one database, cache, queue and bucket at most"
+        yield "needs", provider, "is listed more than once", "list each service once"
 
 
 def units(application: Mapping[str, Any]) -> dict[str, str]:

@@ -25,6 +25,7 @@ HTTP_LIBRARIES = ("http.client", "urllib.request", "ansible.module_utils.urls", 
 #: The files that may use an HTTP library, each with its reason.
 HTTP_USERS = {
     "_cluster/rest.py": "the transport",
+    "_application/claim.py": "a standalone script",
     "_artifact/versions.py": "streams public archives from a mirror, through the host's proxy and redirects",
     "_consul/snapshot.py": "a standalone script",
     "_rabbitmq/snapshot.py": "a standalone script",
