@@ -71,7 +71,7 @@ def test_a_wheel_gets_its_dependencies_from_the_hosts_index(shop: Shop, tmp_path
         build = ("env", "-C", source, "hatchling", "build", "--target=wheel", f"--directory={directory}")
         assert_succeeded(shop.lab.command(*build, VERSION="2.0.0"))
     checksum = shop.lab.command("sha256sum", shop.dist / "shop-2.0.0-py3-none-any.whl").stdout.split()[0]
-    gateway = "10.88.1.1"
+    gateway = shop.lab.address("app-a1").rpartition(".")[0] + ".1"
     with serving(index, gateway) as url:
         for host in HOSTS:
             shop.lab.run(host, "cat > /etc/pip.conf", f"[global]\nindex-url = {url}\ntrusted-host = {gateway}\n")
