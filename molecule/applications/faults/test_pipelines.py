@@ -77,3 +77,4 @@ def test_a_wheel_gets_its_dependencies_from_the_hosts_index(shop: Shop, tmp_path
             shop.lab.run(host, "cat > /etc/pip.conf", f"[global]\nindex-url = {url}\ntrusted-host = {gateway}\n")
         shop.holdfast("release", "shop_cleanup", "2.0.0", "--sha256", checksum)
     shop.lab.run("app-c1", "/opt/holdfast/apps/shop_cleanup/current/.venv/bin/python -c 'import prices'")
+    shop.holdfast("rollback", "shop_cleanup")  # a new host would need the index again
