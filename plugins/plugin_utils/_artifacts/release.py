@@ -64,20 +64,23 @@ def published_checksum(download: Download) -> str:
     """Return the SHA-256 that upstream publishes for a download. Raises Failed."""
     text = web.read(download.checksum).decode("utf-8", "replace")
     algorithm = download.checksum.rpartition(".")[2]
-    if algorithm in ("md5", "sha1"):
-        return _sha256_from_weak_checksum(download, algorithm, text)
+    if algorithm in ("md5", "sha1", "sha512"):
+        return _sha256_from_other_checksum(download, algorithm, text)
     return parse_checksum(text, file_name(download.url))
 
 
-def _sha256_from_weak_checksum(download: Download, algorithm: str, text: str) -> str:
+def _sha256_from_other_checksum(download: Download, algorithm: str, text: str) -> str:
     """Compute the SHA-256 of a download for which upstream publishes none, and verify what it does. Raises Failed."""
-    weak, sha256 = hashlib.new(algorithm, usedforsecurity=False), hashlib.sha256()
+    other, sha256 = hashlib.new(algorithm, usedforsecurity=False), hashlib.sha256()
     with web.get(download.url) as response:
         while block := response.read(1 << 20):
-            weak.update(block)
+            other.update(block)
             sha256.update(block)
-    if text.lower().split()[:1] != [weak.hexdigest()]:
-        found = f"the {algorithm.upper()} checksum {weak.hexdigest()}"
+    # `gpg --print-md`, which Apache uses, writes the file's name and then groups of digits.
+    name, _, groups = text.lower().partition(": ")
+    published = "".join(groups.split()) if name == file_name(download.url).lower() else "".join(name.split()[:1])
+    if published != other.hexdigest():
+        found = f"the {algorithm.upper()} checksum {other.hexdigest()}"
         raise Failed(f"{download.url} has {found}, which is not that in {download.checksum}")
     return sha256.hexdigest()
 

@@ -230,3 +230,15 @@ def test_release_with_a_weak_checksum_is_verified_and_pinned_by_its_sha256(site:
     site.fill()
     assert site.deploy() == ["demo"]
     assert site.pin(["amd64"]) == {origin: pin for origin, pin in published.items() if "arm64" not in origin}
+
+
+def test_release_with_a_checksum_in_the_format_of_gpg_is_verified(site: Site, vendor: Vendor) -> None:
+    vendor.publish("1.0.0")
+    site.edit("/sums", "/demo.tgz.sha512")
+    groups = hashlib.sha512(vendor.files["/v1.0.0/amd64/demo.tgz"]).digest().hex(" ", 4).upper()
+    vendor.files["/v1.0.0/amd64/demo.tgz.sha512"] = f"demo.tgz: {groups[9:]}\n".encode()
+    with pytest.raises(Failed, match="has the SHA512 checksum"):
+        site.fill()
+    vendor.files["/v1.0.0/amd64/demo.tgz.sha512"] = f"demo.tgz: {groups[:53]}\n          {groups[54:]}\n".encode()
+    site.fill()
+    assert site.deploy() == ["demo"]
