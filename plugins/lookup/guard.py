@@ -15,7 +15,8 @@ description:
     Members stop one at a time, and only while all others respond.
   - The guard is derived from the service's descriptor, which needs C(probe) (an endpoint that returns status 200 on
     each member), a client certificate, and C(uses) with C(etcd), which stores the lock.
-  - If the descriptor has C(hooks), the guard is the service's own, and its kind is the service's name.
+  - If the descriptor has C(hooks), the guard is the service's own, and its kind is the service's name. Without a
+    C(probe), its members' URLs then have the port of C(login).
 options:
   _terms:
     description: The service.
@@ -77,13 +78,14 @@ class LookupModule(SecretsLookup):
         members = self.hosts(service.name)
         use = next((use for use in service.uses if use.of == "etcd" and use.prefixes), None)
         is_client = any("client" in certificate.usage for certificate in service.certificates)
-        if service.probe is None or not is_client or (locked and not use):
+        entry = service.probe or (service.login if service.hooks else None)
+        if entry is None or not is_client or (locked and not use):
             raise AnsibleError(
                 f"guard: the descriptor of {service.name} needs `probe`, a certificate with the usage `client`, and "
                 "`uses` of etcd with a prefix for the lock"
             )
-        port = self.catalogue.port(service.name, service.probe.port, overrides)
-        urls = (f"{url}{service.probe.path}" for url in endpoints(members, port))
+        port = self.catalogue.port(service.name, entry.port, overrides)
+        urls = (f"{url}{service.probe.path if service.probe else ''}" for url in endpoints(members, port))
         lock: dict[str, Any] = {}
         if locked and use:
             lock = etcd_login.access(service, self.catalogue, self.inventory, self.read)
