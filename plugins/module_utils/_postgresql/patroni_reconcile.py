@@ -53,13 +53,13 @@ def reconcile(
 
     plan = patroni.plan(before, desired)
     if not plan.patch or check:
-        return Outcome(url, before, plan, patroni.restart(plan.changes), _pending(client, url))
+        return Outcome(url, before, plan, patroni.restart(plan.changes), _pending(client, timeout))
 
     before, plan = _write(client, url, before, desired, plan)
     seconds = max(_number(before.get("loop_wait")), _number(plan.after.get("loop_wait"))) + GRACE
     members = _confirm(client, desired, seconds, clock)
     restart = patroni.restart(plan.changes)
-    pending = set(_pending(client, url))
+    pending = set(_pending(client, timeout))
     pending |= _poll_pending_restarts(client, members, PENDING_RESTART_TIMEOUT if restart else 0, clock)
     return Outcome(url, before, plan, restart, tuple(sorted(pending)))
 
@@ -130,8 +130,9 @@ def _differs(client: Client, url: str, desired: Mapping[str, Any]) -> bool:
         return False
 
 
-def _pending(client: Client, url: str) -> tuple[str, ...]:
-    return tuple(patroni.pending_restart(client.request(url, "/cluster")))
+def _pending(client: Client, timeout: float) -> tuple[str, ...]:
+    # A member that has just responded may now be reopening its port for a new certificate.
+    return tuple(patroni.pending_restart(client.first("/cluster", retry_for=timeout)[1]))
 
 
 def _poll_pending_restarts(client: Client, members: list[str], seconds: float, clock: Clock) -> set[str]:

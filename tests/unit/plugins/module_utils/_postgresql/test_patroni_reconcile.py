@@ -201,3 +201,14 @@ def test_invalid_configuration_is_rejected_before_any_request() -> None:
     with pytest.raises(patroni.ConfigError):
         cluster.reconcile({"ttl": 5})
     assert cluster.calls == []
+
+
+def test_a_member_that_reloads_between_the_two_requests_is_not_an_error() -> None:
+    class Reloading(Cluster):
+        def request(self, url, path, **options):
+            self.down = (A,) if self.calls else ()
+            return super().request(url, path, **options)
+
+    cluster = Reloading([A, B], CURRENT)
+    cluster.pending = {B: True}
+    assert cluster.reconcile(CURRENT).restart_required == ("b",)
