@@ -158,6 +158,8 @@ def test_the_other_hosts_serve_for_one_whose_application_is_down(shop: Shop) -> 
         time.sleep(3)
     assert load.responses
     assert load.failures == []
+    shop.holdfast("deploy", "shop_api")
+    assert shop.processes("app-a1") == 1
 
 
 def test_a_replaced_host_gets_the_current_version(shop: Shop) -> None:
