@@ -5,7 +5,7 @@
 # command: binaries that this machine must have, separated by spaces. The scenario is skipped without them.
 scenarios:
   alerts: {minutes: 13}
-  applications: {minutes: 45, mirror: [consul, collector, jaeger], command: npm}
+  applications: {minutes: 30, mirror: [consul, collector, jaeger], command: npm}
   base: {minutes: 7}
   ca_rotation: {minutes: 32, mirror: &full [consul, collector]}
   consul: {minutes: 14, mirror: [consul]}
