@@ -314,6 +314,17 @@ artifacts:
       url: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz
       checksum: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz.sha1
 
+  # The role unpacks this archive. Labs assemble it from the same release's libraries in Maven (tests/lab/kafka.py).
+  kafka:
+    version: 4.4.0
+    variable: kafka_version
+    minimum: 4.2.0
+    install: [kafka.tar.gz]
+    directory: /opt/kafka
+    release:
+      url: https://archive.apache.org/dist/kafka/{version}/kafka_2.13-{version}.tgz
+      checksum: https://archive.apache.org/dist/kafka/{version}/kafka_2.13-{version}.tgz.sha512
+
   oauth2-proxy:
     version: 7.15.6
     variable: oauth2_proxy_version

@@ -1,0 +1,108 @@
+---
+__kafka_packages: [default-jre-headless]
+__kafka_units: [kafka.service, holdfast-kafka-metrics.timer]
+__kafka_pki: /etc/holdfast/pki/kafka
+__kafka_version: "{{ lookup('holdfast.platform.artifact', 'kafka') }}"
+__kafka_artifact:
+  names: [kafka]
+  url: "{{ kafka_mirror_url }}"
+  directory: "{{ mirror_directory | default(omit) }}"
+  lock: "{{ mirror_lock | default(omit) }}"
+# A server stops only after it has handed over its partitions, and after a crash it checks its logs first.
+__kafka_timeout: 900
+
+# The site's declarations, and those that applications ask for.
+__kafka_site:
+  kafka_topics: "{{ lookup('holdfast.platform.provided', 'kafka_topics', kafka_topics) }}"
+  kafka_users: "{{ lookup('holdfast.platform.provided', 'kafka_users', kafka_users) }}"
+  kafka_brokers: "{{ kafka_brokers | holdfast.platform.listed }}"
+  kafka_controllers: "{{ kafka_controllers | holdfast.platform.listed }}"
+  kafka_settings: "{{ kafka_settings }}"
+
+# This host, and the connection to the cluster.
+__kafka_servers: "{{ lookup('holdfast.platform.kafka', 'servers', {'brokers': __kafka_site.kafka_brokers, 'controllers': __kafka_site.kafka_controllers}) }}"
+__kafka_self: "{{ __kafka_servers[inventory_hostname] }}"
+__kafka_guard: "{{ lookup('holdfast.platform.guard', 'kafka') | combine({'servers': __kafka_servers}) }}"
+__kafka_moves:
+  guard: "{{ __kafka_guard }}"
+  throttle: "{{ kafka_move_throttle | holdfast.platform.typed('kafka_move_throttle') }}"
+  timeout: "{{ kafka_move_timeout | holdfast.platform.typed('kafka_move_timeout') }}"
+__kafka_clusters: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kafka_installed', 'cluster']))) }}"
+
+# The code that writes the metrics, with all files that it imports.
+__kafka_library: /usr/local/lib/holdfast/kafka/holdfast_kafka
+__kafka_sources:
+  [_kafka/metrics.py, _kafka/cluster.py, _kafka/client.py, _kafka/connection.py, _kafka/codec.py, _cluster/guard.py, _cluster/lock.py, _cluster/rest.py,
+   _host/durable.py, _host/ports.py, _host/run.py, _host/wait.py]
+__kafka_code: >-
+  {%- set files = {} -%}
+  {%- for name in __kafka_sources -%}
+  {%- set _ = files.update({__kafka_library ~ '/' ~ name: {'content': lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/' ~ name)}}) -%}
+  {%- endfor -%}
+  {{ files }}
+
+__kafka_files:
+  /etc/kafka/metrics.json:
+    content: "{{ {'name': inventory_hostname, 'servers': __kafka_servers, 'access': __kafka_guard.access} | to_json(sort_keys=true) }}"
+  /etc/kafka/server.properties:
+    content: "{{ lookup('holdfast.platform.kafka', 'properties', __kafka_configuration) }}"
+    unit: kafka.service
+    group: kafka
+    mode: "0640"
+  /etc/kafka/admin.properties:
+    content: "{{ lookup('holdfast.platform.kafka', 'properties', __kafka_tls | combine({'security.protocol': 'SSL'})) }}"
+  /etc/kafka/log4j2.properties: {effect: none}
+  /etc/systemd/system/kafka.service: {unit: kafka.service, comments: "#"}
+__kafka_directories:
+  /var/lib/holdfast/kafka/metrics: {owner: kafka, group: kafka, mode: "0755"}
+  /var/lib/kafka: {owner: kafka, group: kafka, mode: "0700"}
+  /var/lib/kafka/data: {owner: kafka, group: kafka, mode: "0700"}
+
+# The server settings: defaults, then the site's settings, then the reserved settings.
+__kafka_configuration: >-
+  {{ __kafka_default_settings | combine(kafka_settings | holdfast.platform.unreserved('kafka_settings', __kafka_reserved_settings | combine(__kafka_tls)),
+     __kafka_reserved_settings, __kafka_tls) }}
+__kafka_default_settings:
+  "auto.create.topics.enable": false
+  "default.replication.factor": 3
+  "min.insync.replicas": 2
+  "unclean.leader.election.enable": false
+  "offsets.topic.replication.factor": 3
+  "transaction.state.log.replication.factor": 3
+  "transaction.state.log.min.isr": 2
+  # Otherwise a connection would outlive its password.
+  "connections.max.reauth.ms": 3600000
+__kafka_tls:
+  "config.providers": dir
+  "config.providers.dir.class": org.apache.kafka.common.config.provider.DirectoryConfigProvider
+  "ssl.keystore.type": PEM
+  "ssl.keystore.key": "${dir:{{ __kafka_pki }}:kafka.key}"
+  "ssl.keystore.certificate.chain": "${dir:{{ __kafka_pki }}:kafka.crt}"
+  "ssl.truststore.type": PEM
+  "ssl.truststore.location": "{{ __kafka_pki }}/ca.crt"
+__kafka_listeners: >-
+  {%- for name in ['client', 'broker', 'controller'] if __kafka_self[name] -%}
+  {{ name | upper }}://{{ __kafka_self.address }}:{{ __kafka_self[name] }}{{ '' if loop.last else ',' }}
+  {%- endfor -%}
+__kafka_reserved_settings:
+  "node.id": "{{ __kafka_self.id }}"
+  "process.roles": "{{ (['broker'] if __kafka_self.broker else []) + (['controller'] if __kafka_self.controller else []) }}"
+  "broker.rack": "{{ (lookup('holdfast.platform.hosts', 'kafka') | selectattr('name', 'equalto', inventory_hostname) | first).zone }}"
+  "log.dirs": /var/lib/kafka/data
+  listeners: "{{ __kafka_listeners }}"
+  "advertised.listeners": "{{ __kafka_listeners }}"
+  "listener.security.protocol.map": CLIENT:SASL_SSL,BROKER:SSL,CONTROLLER:SSL
+  "inter.broker.listener.name": BROKER
+  "controller.listener.names": CONTROLLER
+  "controller.quorum.bootstrap.servers": >-
+    {{ __kafka_servers.values() | selectattr('controller') | holdfast.platform.endpoints(lookup('holdfast.platform.port', 'kafka', 'controller'))
+       | map('regex_replace', '^https://', '') | sort }}
+  # A controller becomes a voter once it has caught up. With a new disk, it replaces its old self.
+  "controller.quorum.auto.join.enable": "{{ __kafka_self.controller > 0 }}"
+  "sasl.enabled.mechanisms": SCRAM-SHA-512
+  "listener.name.client.scram-sha-512.sasl.jaas.config": org.apache.kafka.common.security.scram.ScramLoginModule required;
+  "listener.name.broker.ssl.client.auth": required
+  "listener.name.controller.ssl.client.auth": required
+  "ssl.principal.mapping.rules": RULE:^.*$/holdfast/
+  "authorizer.class.name": org.apache.kafka.metadata.authorizer.StandardAuthorizer
+  "super.users": User:holdfast
