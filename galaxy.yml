@@ -44,6 +44,7 @@ build_ignore:
   - inventories/*/secrets
   - inventories/applications
   - inventories/full
+  - inventories/kafka
   - inventories/kubernetes_addons
   - inventories/kubernetes_apps
   - inventories/lab

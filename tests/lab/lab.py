@@ -33,6 +33,7 @@ from . import (
     engine,
     hosts,
     image,
+    kafka,
     keycloak,
     kubernetes_apps,
     machine,
@@ -139,6 +140,8 @@ class Lab:
                 machine.raise_limit(name, minimum)
         if "elasticsearch" in declared.services:
             elasticsearch.ensure()
+        if "kafka" in declared.services:
+            kafka.ensure()
         if "keycloak" in declared.services:
             keycloak.ensure()
         if "kubernetes_apps" in declared.services:

@@ -1,0 +1,2 @@
+---
+prometheus_interval: 15s
