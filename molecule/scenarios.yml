@@ -12,6 +12,8 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
+  kafka: {minutes: 20, command: mvn}
+  kafka_upgrade: {minutes: 7, command: mvn}
   keycloak: {minutes: 31, command: mvn}
   keycloak_upgrade: {minutes: 20, command: mvn}
   kong: {minutes: 16, vendor: kong}

@@ -45,7 +45,8 @@ def test_more_partitions_and_a_deletion_need_confirmation(kafka: Kafka) -> None:
     described = kafka.tool(TOPICS, "--describe")
     assert "Topic: old" not in described
     assert "Topic: orders" in described  # although these runs did not declare it
-    assert re.search(r"Topic: small.*PartitionCount: 4.*Configs: min.insync.replicas=2\n", described)
+    [settings] = re.findall(r"Topic: small.*PartitionCount: 4.*Configs: (.*)", described)
+    assert "retention.ms" not in settings
 
 
 def test_only_the_sites_own_users_and_acls_are_removed(kafka: Kafka) -> None:

@@ -50,6 +50,7 @@ def test_no_member_restarts_while_another_is_down(kafka: Kafka) -> None:
         assert kafka.holdfast.services()["kafka"]["state"] == "degraded"
     finally:
         kafka.lab.run("data-c1", "systemctl start kafka")
+    kafka.holdfast("deploy", "kafka")  # the refused restart is still pending
     kafka.holdfast("verify", "kafka")
 
 

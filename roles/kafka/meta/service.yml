@@ -2,7 +2,7 @@
 # Service descriptor of Apache Kafka.
 title: Kafka
 tier: data
-kind: quorum
+kind: replicated      # any number of brokers; the role checks the controllers' zones
 after: [etcd]
 ports:
   client: {number: 9092}

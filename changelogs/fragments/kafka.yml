@@ -1,0 +1,3 @@
+---
+major_changes:
+  - The service ``kafka`` runs Apache Kafka 4 across three zones, with declared topics, users, ACLs and quotas.
