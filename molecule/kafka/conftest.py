@@ -80,7 +80,8 @@ class Kafka:
         producer = Producer({**self.settings(credential), "error_cb": errors.append, "message.timeout.ms": 8000})
         producer.produce(topic, "test", key="test", on_delivery=lambda error, _: errors.append(error))
         producer.flush()
-        return errors[0].name() if errors[0] else ""
+        # A client also tries the hosts that are only controllers.
+        return next((error.name() for error in errors if error and error.code() != KafkaError._TRANSPORT), "")
 
     def replicas(self, topic: str) -> list[set[str]]:
         """Return the hosts that have each partition."""
