@@ -99,11 +99,11 @@ def reconcile(module: AnsibleModule) -> dict[str, Any]:
         timeout=params["timeout"],
         warn=module.warn,
     ):
-        return state.summary(plan.compare(state.desired_objects(params), {}))
+        return plan.summary(plan.compare(state.desired_objects(params), {}))
     store = create_lock(guard).store
     if not module.check_mode:
         storage.record(store)
-    return state.summary(state.reconcile(client, store, params, check=module.check_mode))
+    return plan.summary(state.reconcile(client, store, params, check=module.check_mode))
 
 
 def main() -> None:

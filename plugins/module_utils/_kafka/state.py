@@ -37,16 +37,6 @@ def desired_objects(params: Mapping[str, Any]) -> dict[tuple[str, ...], Any]:
     }
 
 
-def summary(planned: plan.Plan[Any]) -> dict[str, Any]:
-    """Return a module's result."""
-    return {
-        "changed": planned.due,
-        "steps": [str(change) for change in planned.changes],
-        "kept": [" ".join(key) for key in planned.kept],
-        "diff": plan.diff(planned.changes, lambda change, body: f"{change.name}: {json.dumps(body, sort_keys=True)}"),
-    }
-
-
 def reconcile(client: Client, store: Store, params: Mapping[str, Any], *, check: bool) -> plan.Plan[Any]:
     """Apply the module's declarations, and return the first plan. Raises Failed."""
     desired, own = desired_objects(params), topics.Topics(client, params["topics"])

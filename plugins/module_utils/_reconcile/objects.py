@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Mapping
 from typing import Any
 
@@ -36,9 +35,4 @@ def reconcile(
         )[0]
     except (rest.FailedError, rest.UnreachableError, rest.UnavailableError) as error:
         raise Failed(str(error)) from error
-    return {
-        "changed": first.due,
-        "steps": [str(change) for change in first.changes],
-        "kept": [" ".join(key) for key in first.kept],
-        "diff": plan.diff(first.changes, lambda change, body: f"{change.name}: {json.dumps(body, sort_keys=True)}"),
-    }
+    return plan.summary(first)

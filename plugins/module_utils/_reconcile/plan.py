@@ -9,6 +9,7 @@ keeps passwords beside them and adds them only when it writes.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum
@@ -85,4 +86,14 @@ def diff(changes: Sequence[Change[K]], render: Callable[[Change[K], Any], str]) 
     return {
         "before": "".join(f"{render(change, change.current)}\n" for change in changes if change.current is not None),
         "after": "".join(f"{render(change, change.desired)}\n" for change in changes if change.desired is not None),
+    }
+
+
+def summary(planned: Plan[Any]) -> dict[str, Any]:
+    """Return a module's result, for bodies that are JSON and have no secrets."""
+    return {
+        "changed": planned.due,
+        "steps": [str(change) for change in planned.changes],
+        "kept": [" ".join(key) for key in planned.kept],
+        "diff": diff(planned.changes, lambda change, body: f"{change.name}: {json.dumps(body, sort_keys=True)}"),
     }
