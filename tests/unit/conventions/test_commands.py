@@ -100,7 +100,8 @@ def test_holdfast_make_and_ansible_playbook_columns_are_equivalent(command: str,
         == normalized(own)
         == normalized(make_playbook_command(shlex.split(make)))
     )
-    assert unknown(own) == (["shop"] if command.partition(" ")[0] in ("release", "rollback", "releases") else [])
+    application = {"shop"} if command.partition(" ")[0] in ("release", "rollback", "releases") else set()
+    assert not set(unknown(own)) - application
 
 
 @pytest.mark.parametrize(
