@@ -3,7 +3,14 @@
 # pgAudit is always installed: when a site enables it, Patroni restarts all members, including those that --limit excludes.
 __postgresql_packages: >-
   {{ __postgresql_server_packages + ['patroni', 'python3-etcd', 'pgbouncer', 'haproxy'] + __postgresql_exporters.keys() | list
-  + postgresql_packages | holdfast.platform.listed }}
+  + __postgresql_further_packages }}
+# The site's packages, and pgvector if a database has its extension. A drill sets `__postgresql_declared` to a member's variables.
+__postgresql_declared: {packages: "{{ postgresql_packages | holdfast.platform.listed }}", databases: "{{ postgresql_databases }}"}
+__postgresql_extensions: >-
+  {{ [__postgresql_declared.databases] | select('mapping') | map('dict2items') | flatten | map(attribute='value')
+     | select('mapping') | map(attribute='extensions', default=[]) | select('iterable') | map('list') | flatten }}
+__postgresql_further_packages: >-
+  {{ (__postgresql_declared.packages + (['postgresql-' ~ postgresql_version ~ '-pgvector'] if 'vector' in __postgresql_extensions else [])) | unique }}
 __postgresql_server_packages: >-
   {{ ['postgresql-' ~ postgresql_version, 'postgresql-' ~ postgresql_version ~ '-pgaudit', 'python3-psycopg2', 'pgbackrest'] }}
 __postgresql_minimum:

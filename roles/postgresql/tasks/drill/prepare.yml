@@ -1,8 +1,12 @@
 ---
 - name: Install the packages
   holdfast.platform.packages:
-    names: "{{ __postgresql_server_packages + __postgresql_drill_member_vars.postgresql_packages | default([]) | holdfast.platform.listed }}"
+    names: "{{ __postgresql_server_packages + __postgresql_further_packages }}"
     before: "{{ __postgresql_before_packages }}"
+  vars:
+    __postgresql_declared:
+      packages: "{{ __postgresql_drill_member_vars.postgresql_packages | default([]) | holdfast.platform.listed }}"
+      databases: "{{ __postgresql_drill_member_vars.postgresql_databases | default({}) }}"
 
 - name: Configure the repositories
   holdfast.platform.bundle:

@@ -1,0 +1,3 @@
+---
+postgresql_databases:
+  app: {schemas: [app], extensions: [vector]}
