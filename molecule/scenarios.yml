@@ -12,6 +12,7 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
+  pgvector: {minutes: 8}
   kafka: {minutes: 20, command: mvn}
   kafka_upgrade: {minutes: 4, command: mvn}
   keycloak: {minutes: 31, command: mvn}
