@@ -23,6 +23,7 @@ class ActionModule(upload.MirrorAction):
         **upload.ARGUMENTS,
         "images": {"type": "list", "elements": "str", "default": []},
         "hold": {"type": "dict", "default": {}},
+        "unpack": {"type": "bool", "default": False},
         "keep": {"type": "int", "default": 2},
         "state": {"type": "str", "choices": ["present", "fetched"], "default": "present"},
     }
@@ -38,5 +39,5 @@ class ActionModule(upload.MirrorAction):
                 raise AnsibleActionFail(f"hold.{name} ({path}): cannot hold an artifact that is not listed in names")
         artifacts, files = artifacts_mirror.offers(mirror, lock.select(params["names"]), url)
         images, _ = artifacts_mirror.images(mirror, lock.images(params["images"]), url)
-        arguments = {key: params[key] for key in ("names", "images", "hold", "keep", "state")}
+        arguments = {key: params[key] for key in ("names", "images", "hold", "unpack", "keep", "state")}
         return arguments, {"wanted": artifacts, "images": images}, files

@@ -49,6 +49,13 @@ options:
       - An artifact that was never installed is installed regardless.
     type: dict
     default: {}
+  unpack:
+    version_added: 0.3.0
+    description:
+      - Whether each artifact is one archive to unpack. The symlink C(current) in its directory then leads to the
+        contents. A C(.tar.zst) needs the package C(zstd).
+    type: bool
+    default: false
   keep:
     description: Number of versions to keep on the host, including the active and the previous version.
     type: int
@@ -109,6 +116,12 @@ held:
   type: dict
   returned: success
   sample: {kubernetes: 1.35.4}
+holding:
+  version_added: 0.3.0
+  description: Artifacts whose file in O(hold) exists, at whichever version.
+  type: list
+  elements: str
+  returned: success
 missing_images:
   description:
     - References of the images that are missing from containerd or whose contents differ. All images if containerd is
@@ -119,6 +132,7 @@ missing_images:
 """
 
 import platform
+from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -134,6 +148,7 @@ def main() -> None:
             "url": {"type": "str"},
             "images": {"type": "list", "elements": "str", "default": []},
             "hold": {"type": "dict", "default": {}},
+            "unpack": {"type": "bool", "default": False},
             "keep": {"type": "int", "default": 2},
             "state": {"type": "str", "choices": ["present", "fetched"], "default": "present"},
             "directory": {"type": "path"},
@@ -147,7 +162,7 @@ def main() -> None:
         module.fail_json(msg="this module must be called through its action plugin")
     try:
         host = versions.Host(platform.machine(), payload["files"])
-        specs = [versions.ArtifactSpec.from_payload(entry) for entry in payload["wanted"]]
+        specs = [versions.ArtifactSpec.from_payload(one, unpack=module.params["unpack"]) for one in payload["wanted"]]
         held = host.held(specs, module.params["hold"])
         steps = host.plan([spec for spec in specs if spec.name not in held])
         images = artifact_images.from_payload(payload["images"], host.architecture)
@@ -168,6 +183,7 @@ def main() -> None:
         binaries=[] if to_upload and not module.check_mode else versions.changed_binaries(changed),
         missing=[step.wanted.name for step in steps if step.fetch],
         held=held,
+        holding=[name for name, path in module.params["hold"].items() if Path(path).exists()],
         missing_images=[image.reference for image in missing_images],
         diff=[
             {

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from .._host.run import Failed
+from . import tree
 
 #: e_machine: EM_X86_64, EM_AARCH64.
 MACHINES = {62: "amd64", 183: "arm64"}
@@ -42,5 +43,5 @@ def architecture(path: Path) -> str:
 
 
 def binaries(names: Iterable[str]) -> list[str]:
-    """Return the files of an artifact that are binaries. The others are archives for all architectures."""
-    return [name for name in names if not name.endswith(".tar.gz")]
+    """Return the files of an artifact that are binaries. The others are archives."""
+    return [name for name in names if not name.endswith(tree.SUFFIXES)]

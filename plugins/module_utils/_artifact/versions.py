@@ -7,6 +7,8 @@
     /opt/holdfast/artifacts/<name>/current -> <version>-<key>
     /usr/local/bin/<program> -> /opt/holdfast/artifacts/<name>/current/<program>
 
+An archive that is unpacked becomes the directory `current` beside it, which is linked like a program.
+
 A version directory is renamed into place once all of its binaries are unpacked and verified. A second rename activates
 it. No active version changes until all artifacts of a call are on the host.
 """
@@ -30,7 +32,7 @@ from typing import IO, Any
 
 from .._host import directories, durable
 from .._host.run import Failed
-from . import elf
+from . import elf, tree
 
 ROOT = Path("/opt/holdfast/artifacts")
 RECORD = "record.json"
@@ -63,13 +65,19 @@ class ArtifactSpec:
     binaries: Sequence[str]
     directory: Path
     offers: Mapping[str, Sequence[Offer]]
+    unpack: bool = False
+
+    @property
+    def links(self) -> list[str]:
+        """The names of the symlinks in `directory`."""
+        return [*self.binaries, *([tree.NAME] if self.unpack else [])]
 
     @classmethod
-    def from_payload(cls, entry: Mapping[str, Any]) -> ArtifactSpec:
+    def from_payload(cls, entry: Mapping[str, Any], *, unpack: bool = False) -> ArtifactSpec:
         """Parse an entry of the controller's payload."""
         offers = {name: [Offer(**offer) for offer in candidates] for name, candidates in entry["offers"].items()}
         directory = Path(entry["directory"])
-        return cls(entry["name"], entry["version"], entry["binaries"], directory, offers)
+        return cls(entry["name"], entry["version"], entry["binaries"], directory, offers, unpack)
 
 
 @dataclass(frozen=True)
@@ -156,7 +164,7 @@ class Host:
             offer=offer,
             fetch=not local,
             before=before,
-            link=[name for name in wanted.binaries if not self._is_managed_link(wanted, wanted.directory / name)],
+            link=[name for name in wanted.links if not self._is_managed_link(wanted, wanted.directory / name)],
             unlink=[
                 wanted.directory / name
                 for name in old
@@ -184,6 +192,8 @@ class Host:
     def _is_complete(self, place: Path, wanted: ArtifactSpec) -> bool:
         """Return whether a version exists and its binaries have the recorded sizes. Checksums would take seconds."""
         binaries = _recorded_binaries(place)
+        if wanted.unpack and not (place / tree.NAME).is_dir():
+            return False
         try:
             return set(binaries) == set(wanted.binaries) and all(
                 (place / name).stat().st_size == metadata["size"] for name, metadata in binaries.items()
@@ -245,6 +255,8 @@ class Host:
             for file in staging.iterdir():
                 with file.open("rb") as handle:
                     os.fsync(handle.fileno())
+            if step.wanted.unpack:
+                tree.unpack(staging / step.wanted.binaries[0])
             staging.chmod(0o755)
             if step.target.exists():  # but is incomplete
                 step.target.replace(staging.with_name(f"{staging.name}-damaged"))
