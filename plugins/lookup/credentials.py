@@ -101,6 +101,7 @@ class LookupModule(SecretsLookup):
             "port": self.catalogue.port(owner, standby_port or service.login.port, self.inventory.overrides()),
             "ca": CA,
             "database": entry.get("database", ""),
+            **({"kind": service.login.auth, "path": service.login.path} if service.login.auth else {}),
         }
         return {key: value for key, value in entry.items() if key != "database"} | {"login": login}
 

@@ -139,6 +139,10 @@ options:
             description: The database to connect to, for PostgreSQL.
             type: str
             default: ""
+          path:
+            description: The path to request, for the kinds V(basic) and V(bearer), which are HTTP's schemes.
+            type: str
+            default: ""
 seealso:
   - plugin: holdfast.platform.credentials
     plugin_type: lookup

@@ -22,6 +22,7 @@ from .._cluster.member import read_units
 from .._host import directories, durable
 from .._host.login import ApiKeys, Login, Refused
 from .._host.run import Failed, run
+from . import http_login
 
 #: Pending reloads and restarts, as {unit: effect}. Kept on disk so that an interrupted run does not lose them.
 PENDING = Path("/var/lib/holdfast/credentials/pending.json")
@@ -87,6 +88,7 @@ OPTIONS: dict[str, Any] = {
             "certificate": {"type": "path", "default": ""},
             "key": {"type": "path", "default": "", "no_log": False},
             "database": _OPTIONAL_STRING,
+            "path": _OPTIONAL_STRING,
         },
     },
     "api_key": {
@@ -111,7 +113,7 @@ def parse(entries: Sequence[Mapping[str, Any]], services: Services) -> list[Cred
         if entry["path"] and path in (other.path for other in credentials):
             raise Failed(f"{where}.path: {path} is listed twice; each credential needs its own file")
         login, parts = entry["login"], USER if entry["api_key"] is None else KEY
-        hooks = services.find(login["kind"]) if login else Hooks()
+        hooks = http_login.HOOKS if login and login.get("path") else services.find(login["kind"]) if login else Hooks()
         try:
             text = string.Template(entry["content"]).substitute({part: f"\0{part}" for part in parts})
         except (KeyError, ValueError) as error:

@@ -21,7 +21,7 @@ class Login:
     """A service that must accept the credential.
 
     kind is the protocol. Every entry in hosts is tried and must prove that it is `name`. Where the protocol needs a
-    client certificate, hosts are base URLs, and certificate and key are its files.
+    client certificate, hosts are base URLs, and certificate and key are its files. path: that of an HTTP check.
     """
 
     kind: str
@@ -32,6 +32,7 @@ class Login:
     ca: str
     certificate: str = ""
     key: str = ""
+    path: str = ""
 
     @classmethod
     def of(cls, option: Mapping[str, Any]) -> Login:

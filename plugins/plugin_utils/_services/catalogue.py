@@ -115,10 +115,11 @@ class Certificate:
 
 @dataclass(frozen=True)
 class Endpoint:
-    """An endpoint of a member: a port name and a path."""
+    """An endpoint of a member: a port name and a path. auth: HTTP's authentication scheme, for a login check."""
 
     port: str
     path: str = "/"
+    auth: str = ""
 
 
 @dataclass(frozen=True)
