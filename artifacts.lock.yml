@@ -314,7 +314,7 @@ artifacts:
       url: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz
       checksum: https://github.com/keycloak/keycloak/releases/download/{version}/keycloak-{version}.tar.gz.sha1
 
-  # The role unpacks this archive. Labs assemble it from the same release's libraries in Maven (tests/lab/kafka.py).
+  # Labs assemble this archive from the release's libraries in Maven (tests/lab/kafka.py).
   kafka:
     version: 4.4.0
     variable: kafka_version
@@ -324,6 +324,28 @@ artifacts:
     release:
       url: https://archive.apache.org/dist/kafka/{version}/kafka_2.13-{version}.tgz
       checksum: https://archive.apache.org/dist/kafka/{version}/kafka_2.13-{version}.tgz.sha512
+
+  # Labs assemble this archive from the release's libraries in Maven (tests/lab/neo4j.py).
+  neo4j:
+    version: 5.26.30
+    variable: neo4j_version
+    minimum: 5.26.0
+    install: [neo4j.tar.gz]
+    directory: /opt/neo4j
+    release:
+      url: https://dist.neo4j.org/neo4j-community-{version}-unix.tar.gz
+      checksum: https://dist.neo4j.org/neo4j-community-{version}-unix.tar.gz.sha256
+
+  # Labs assemble this archive from conda-forge's build for CPUs (tests/lab/ollama.py).
+  ollama:
+    version: 0.24.0
+    variable: ollama_version
+    minimum: 0.16.2
+    install: [ollama.tar.zst]
+    directory: /opt/ollama
+    release:
+      url: https://github.com/ollama/ollama/releases/download/v{version}/ollama-linux-{architecture}.tar.zst
+      checksum: https://github.com/ollama/ollama/releases/download/v{version}/sha256sum.txt
 
   oauth2-proxy:
     version: 7.15.6

@@ -45,6 +45,8 @@ build_ignore:
   - inventories/applications
   - inventories/full
   - inventories/kafka
+  - inventories/neo4j
+  - inventories/ollama
   - inventories/kubernetes_addons
   - inventories/kubernetes_apps
   - inventories/lab

@@ -12,7 +12,6 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
-  pgvector: {minutes: 8}
   kafka: {minutes: 20, command: mvn}
   kafka_upgrade: {minutes: 4, command: mvn}
   keycloak: {minutes: 31, command: mvn}
@@ -40,11 +39,14 @@ scenarios:
   kubernetes_total_loss: {minutes: 30, mirror: *addons, vendor: images, command: go micromamba}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
+  neo4j: {minutes: 10, command: mvn}
   nginx: {minutes: 8}
   object_store: {minutes: 17, mirror: [seaweedfs]}
+  ollama: {minutes: 8, command: micromamba}
   openbao: {vendor: openbao}
   operations: {minutes: 11, mirror: *full}
   operations_maintenance: {minutes: 16, mirror: *full}
+  pgvector: {minutes: 5}
   postgresql: {minutes: 15}
   postgresql_maintenance: {minutes: 13}
   postgresql_upgrade: {minutes: 13}

@@ -37,7 +37,9 @@ from . import (
     keycloak,
     kubernetes_apps,
     machine,
+    neo4j,
     network,
+    ollama,
     packages,
     vault,
     vendor,
@@ -138,14 +140,9 @@ class Lab:
         if any(host.node for host in declared.hosts):
             for name, minimum in machine.KUBELET_SYSCTLS.items():
                 machine.raise_limit(name, minimum)
-        if "elasticsearch" in declared.services:
-            elasticsearch.ensure()
-        if "kafka" in declared.services:
-            kafka.ensure()
-        if "keycloak" in declared.services:
-            keycloak.ensure()
-        if "kubernetes_apps" in declared.services:
-            kubernetes_apps.ensure()
+        for supplier in (elasticsearch, kafka, keycloak, kubernetes_apps, neo4j, ollama):
+            if supplier.__name__.rpartition(".")[2] in declared.services:
+                supplier.ensure()
         if site == "openbao":  # its service is `vault`, with the vendor's package
             vendor.ensure(site)
         elif "vault" in declared.services:
