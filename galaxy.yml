@@ -45,6 +45,8 @@ build_ignore:
   - inventories/applications
   - inventories/full
   - inventories/kafka
+  - inventories/kafka_east
+  - inventories/kafka_west
   - inventories/neo4j
   - inventories/ollama
   - inventories/kubernetes_addons

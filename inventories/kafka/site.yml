@@ -6,7 +6,6 @@ domain: kafka.internal
 lab: true
 network: 10.90.0.0/16
 admin: [10.90.1.1, 10.90.2.1, 10.90.3.1]      # the zone gateways, which are the lab machine
-backups: false
 zones:
   a: {cidr: 10.90.1.0/24}
   b: {cidr: 10.90.2.0/24}
@@ -18,7 +17,7 @@ pools:
     generate: {zones: [a, b, c], per_zone: 1, first: 11}        # data-a1 is 10.90.1.11
   app:
     tier: app
-    services: [prometheus]
+    services: [backup_store, prometheus]
     generate: {zones: [c], per_zone: 1, first: 101}             # app-c1 is 10.90.3.101
   spare:                                                        # empty: to replace a member
     tier: data

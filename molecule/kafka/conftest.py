@@ -14,7 +14,6 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from itertools import count, pairwise
-from pathlib import Path
 from subprocess import CompletedProcess
 from typing import Any
 
@@ -54,20 +53,25 @@ class Ledger:
 
 
 class Kafka:
-    def __init__(self, lab: RunningLab, ca: Path) -> None:
-        self.lab, self.ca, self.holdfast = lab, ca, Holdfast(lab)
+    """client: the host with the application's files."""
+
+    def __init__(self, lab: RunningLab, members: Sequence[str] = MEMBERS, client: str = "app-c1") -> None:
+        self.lab, self.members, self.client, self.holdfast = lab, members, client, Holdfast(lab)
+
+    def roots(self) -> str:
+        return self.lab.run(self.client, "cat /etc/holdfast/ca.crt")
 
     def credential(self) -> tuple[str, str]:
         """Return the login in the application's credential file."""
-        stored = json.loads(self.lab.run("app-c1", "cat /etc/shop/kafka.json"))
+        stored = json.loads(self.lab.run(self.client, "cat /etc/shop/kafka.json"))
         return stored["user"], stored["password"]
 
     def settings(self, credential: tuple[str, str] | None = None) -> dict[str, Any]:
         user, password = credential or self.credential()
         return {
-            "bootstrap.servers": ",".join(f"{self.lab.address(member)}:9092" for member in MEMBERS),
+            "bootstrap.servers": ",".join(f"{self.lab.address(member)}:9092" for member in self.members),
             "security.protocol": "SASL_SSL",
-            "ssl.ca.location": str(self.ca),
+            "ssl.ca.pem": self.roots(),
             "sasl.mechanism": "SCRAM-SHA-512",
             "sasl.username": user,
             "sasl.password": password,
@@ -90,8 +94,9 @@ class Kafka:
         hosts = {node: names[broker.host] for node, broker in metadata.brokers.items()}
         return [{hosts[node] for node in one.replicas} for one in metadata.topics[topic].partitions.values()]
 
-    def tool(self, name: str, arguments: str, member: str = MEMBERS[0]) -> str:
+    def tool(self, name: str, arguments: str) -> str:
         """Run one of Kafka's own tools as the superuser."""
+        member = self.members[0]
         access = f"--bootstrap-server {self.lab.address(member)}:9292 --command-config /etc/kafka/admin.properties"
         return self.lab.run(
             member,
@@ -114,6 +119,17 @@ class Kafka:
         """Deploy only Kafka, with extra variables."""
         return self.lab.play(ROOT / "playbooks/site.yml", "--tags", "kafka", "-e", json.dumps(variables), *options)
 
+    def commit(self, group: str, offset: int) -> None:
+        """Commit an offset of the first partition."""
+        consumer = Consumer({**self.settings(), "group.id": group})
+        consumer.commit(offsets=[TopicPartition("orders", 0, offset)], asynchronous=False)
+        consumer.close()
+
+    def offsets(self) -> dict[tuple[str, str], int]:
+        """Return the committed offset of each topic's first partition, by group and topic."""
+        output = self.tool("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", "--describe --all-groups")
+        return {(group, topic): int(at) for group, topic, at in re.findall(r"(?m)^(\S+) +(\S+) +0 +(\d+) ", output)}
+
     def stored(self, key: str) -> dict[int, list[int]]:
         """Return the numbers of a writer's records by partition, in their order."""
         consumer = Consumer({**self.settings(), "group.id": "shop-test", "enable.partition.eof": True})
@@ -135,7 +151,7 @@ class Kafka:
     def writing(self, title: str, *, rotating: bool = False) -> Iterator[Ledger]:
         """Write 50 records a second. Then assert that all were acknowledged, and are stored once and in order.
 
-        rotating: use a new producer whenever the credential file has changed.
+        rotating: use a new producer whenever the credential file or the roots have changed.
         """
         ledger, done, key = Ledger(), threading.Event(), secrets.token_hex(4)
 
@@ -147,14 +163,14 @@ class Kafka:
                 ledger.acknowledged[message.partition()] = [*ledger.acknowledged.get(message.partition(), ()), record]
 
         def write() -> None:
-            credential = self.credential()
-            producer = Producer(self.settings(credential) | PRODUCER)
+            settings = self.settings()
+            producer = Producer(settings | PRODUCER)
             for number in count():
                 if done.wait(0.02):
                     break
-                if rotating and number % 50 == 0 and (current := self.credential()) != credential:
+                if rotating and number % 50 == 0 and (current := self.settings()) != settings:
                     producer.flush()
-                    credential, producer = current, Producer(self.settings(current) | PRODUCER)
+                    settings, producer = current, Producer(current | PRODUCER)
                 producer.produce("orders", str(number), key, number % PARTITIONS, on_delivery=delivered)
                 producer.poll(0)
             producer.flush()
@@ -175,7 +191,5 @@ class Kafka:
 
 
 @pytest.fixture(scope="session")
-def kafka(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Kafka:
-    ca = tmp_path_factory.mktemp("kafka") / "ca.crt"
-    ca.write_text(lab.run("app-c1", "cat /etc/holdfast/ca.crt"))
-    return Kafka(lab, ca)
+def kafka(lab: RunningLab) -> Kafka:
+    return Kafka(lab)

@@ -13,6 +13,7 @@ author: [Holdfast founders (@holdfast)]
 description:
   - V(valid) takes the role's variables by name, and fails with their errors.
   - V(servers) takes C(brokers) and C(controllers), and returns each member's node ID, address and ports.
+  - V(peers) takes the broker port of the other site of a pair, and returns that site's members in the same form.
   - V(topics) and V(accounts) convert topics and the result of P(holdfast.platform.accounts#lookup) for
     M(holdfast.platform.kafka_state). V(properties) formats settings as a file.
 options:
@@ -45,6 +46,7 @@ from ansible.errors import AnsibleError
 
 from ..plugin_utils._kafka import declarations
 from ..plugin_utils._services.lookup import SiteLookup
+from ..plugin_utils._site import pair
 from ..plugin_utils._site.problems import plain
 
 
@@ -56,6 +58,7 @@ class LookupModule(SiteLookup):
         views: dict[str, Callable[[Any], Any]] = {
             "valid": self._valid,
             "servers": self._servers,
+            "peers": self._peers,
             "topics": declarations.topics,
             "accounts": lambda accounts: [one | {"acls": declarations.acls(one.get("acls", ()))} for one in accounts],
             "properties": declarations.properties,
@@ -75,4 +78,11 @@ class LookupModule(SiteLookup):
             host["name"]: {"id": declarations.node_id(host["name"]), "address": host["address"]}
             | {name: ports[name] if host["name"] in roles[role] else 0 for name, role in listeners.items()}
             for host in self.hosts("kafka")
+        }
+
+    def _peers(self, port: int) -> dict[str, dict[str, Any]]:
+        ports = {"client": 0, "broker": port, "controller": 0}  # a host that is only a controller does not respond
+        return {
+            host["name"]: {"id": declarations.node_id(host["name"]), "address": host["address"], **ports}
+            for host in self.variables[pair.VARIABLE]["members"]["kafka"]
         }

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kafka_member
-short_description: Install a Kafka release, format a member's storage, or move its partitions
+short_description: Format a Kafka member's storage, move its partitions, or wait for it
 version_added: 0.3.0
 author:
   - Holdfast founders (@holdfast)
@@ -26,18 +26,22 @@ attributes:
 options:
   state:
     description:
-      - V(installed) unpacks the installed archive, makes it the current release, and returns RV(cluster).
+      - V(inspected) only returns RV(cluster).
       - V(formatted) formats this member's empty storage, for the cluster of the other members or for a new one.
       - V(balanced) moves partitions to the brokers that have none.
       - V(evacuated) moves all partitions off O(name), and V(absent) then takes that stopped member out of the cluster.
       - V(healthy) waits until O(members) are in sync, and V(finalized) then enables the features of O(version).
     type: str
-    choices: [installed, formatted, balanced, evacuated, absent, healthy, finalized]
+    choices: [inspected, formatted, balanced, evacuated, absent, healthy, finalized]
     required: true
   clusters:
     description: With V(formatted), RV(cluster) of each member in the run.
     type: dict
     default: {}
+  restoring:
+    description: With V(formatted), whether a new cluster may replace the one that etcd records.
+    type: bool
+    default: false
   members:
     description: With V(healthy), the members to wait for. By default, the whole cluster is checked.
     type: list
@@ -67,9 +71,9 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Unpack Kafka
+- name: Read the cluster of this member
   holdfast.platform.kafka_member:
-    state: installed
+    state: inspected
     guard: "{{ kafka_guard }}"
 """
 
@@ -77,11 +81,7 @@ RETURN = r"""
 cluster:
   description: The ID of the cluster that this member's storage belongs to, or an empty string.
   type: str
-  returned: with V(installed) and V(formatted)
-runnable:
-  description: Whether the host has Java and the user C(kafka).
-  type: bool
-  returned: with V(installed)
+  returned: with V(inspected) and V(formatted)
 """
 
 from typing import Any
@@ -99,16 +99,16 @@ from ..module_utils._kafka.membership import Membership
 def perform(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
     """Return the module's result. Raises Failed or OSError."""
     state, client = params["state"], Client(params["guard"], 30)
-    if state == "installed":
-        changed = installation.activate(check=check)
-        return {"changed": changed, "cluster": storage.cluster_id(), "runnable": installation.is_runnable()}
+    if state == "inspected":
+        return {"changed": False, "cluster": storage.cluster_id()}
     if state in ("healthy", "finalized"):
         installation.refuse_downgrade(params["version"])
         health.require(client, params["members"], params["timeout"])
         return {"changed": state == "finalized" and (check or installation.finalize(client, params["version"]))}
     store = create_lock(params["guard"]).store
     if state == "formatted":
-        changed = check or storage.ensure(client, store, params["clusters"], params["confirm_data_loss"])
+        confirmed = None if params["restoring"] else params["confirm_data_loss"]
+        changed = check or storage.ensure(client, store, params["clusters"], confirmed)
         return {"changed": changed, "cluster": storage.cluster_id()}
     membership = Membership(client, store, params["throttle"], params["timeout"])
     if state == "balanced":
@@ -118,12 +118,13 @@ def perform(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
 
 
 def main() -> None:
-    states = ["installed", "formatted", "balanced", "evacuated", "absent", "healthy", "finalized"]
+    states = ["inspected", "formatted", "balanced", "evacuated", "absent", "healthy", "finalized"]
     module = AnsibleModule(
         argument_spec={
             "guard": guard_spec.OPTION,
             "state": {"type": "str", "choices": states, "required": True},
             "clusters": {"type": "dict", "default": {}},
+            "restoring": {"type": "bool", "default": False},
             "members": {"type": "list", "elements": "str", "default": []},
             "name": {"type": "str", "default": ""},
             "version": {"type": "str", "default": ""},

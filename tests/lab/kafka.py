@@ -6,33 +6,22 @@
 from __future__ import annotations
 
 import sys
-import tarfile
-import tempfile
 from pathlib import Path
 
-from tests.lab import downloads, machine
+from tests.lab import downloads, maven
 
 #: Apache's archive has these logging bridges, which the libraries do not declare.
-LOGGING = [("org.apache.logging.log4j", name, "2.25.5") for name in ("log4j-slf4j-impl", "log4j-1.2-api")]
-DEPENDENCY = "<dependency><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version></dependency>"
-PROJECT = """<project><modelVersion>4.0.0</modelVersion><groupId>lab</groupId><artifactId>kafka</artifactId>
-<version>1</version><dependencies>{}</dependencies></project>"""
+LOGGING = [f"org.apache.logging.log4j:{name}:2.25.5" for name in ("log4j-slf4j-impl", "log4j-1.2-api")]
+#: The only version for which labs can get MirrorMaker.
+WITH_MIRROR_MAKER = "4.3.2"
 
 
 def ensure(version: str = "") -> Path:
     """Return the archive of a version, by default the lock file's, and assemble it if necessary. Raises LabError."""
 
     def fetch(wanted: str, file: Path) -> None:
-        machine.require({"mvn": "maven"})
-        machine.log_progress(f"fetching Kafka {wanted} (once per machine)")
-        libraries = [("org.apache.kafka", name, wanted) for name in ("kafka_2.13", "kafka-tools")] + LOGGING
-        with tempfile.TemporaryDirectory() as work:
-            project, home = Path(work, "pom.xml"), Path(work, f"kafka_2.13-{wanted}")
-            project.write_text(PROJECT.format("".join(DEPENDENCY.format(*one) for one in libraries)), encoding="utf-8")
-            goal = ["dependency:copy-dependencies", f"-DoutputDirectory={home}/libs"]
-            machine.run(["mvn", "-q", "-B", "-C", "-f", str(project), *goal])
-            with tarfile.open(file, "w:gz", compresslevel=1) as archive:
-                archive.add(home, home.name)
+        names = ["kafka_2.13", "kafka-tools", *(["connect-mirror"] if wanted == WITH_MIRROR_MAKER else [])]
+        maven.assemble(file, "libs", [*(f"org.apache.kafka:{name}:{wanted}" for name in names), *LOGGING])
 
     return downloads.provide("kafka", fetch, version)
 

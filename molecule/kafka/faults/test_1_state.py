@@ -6,8 +6,12 @@
 from __future__ import annotations
 
 import re
+import shutil
+from dataclasses import replace
+from pathlib import Path
 
 from molecule.kafka.conftest import Kafka
+from tests.operating import Holdfast
 from tests.runs import assert_succeeded, assert_unchanged
 
 TOPICS = "org.apache.kafka.tools.TopicCommand"
@@ -66,3 +70,22 @@ def test_a_password_that_was_changed_by_hand_is_restored(kafka: Kafka) -> None:
     assert_succeeded(kafka.deploy())
     assert kafka.error("orders") == ""
     assert_unchanged(kafka.deploy())
+
+
+def test_an_application_gets_the_topic_and_the_user_that_it_asks_for(kafka: Kafka, tmp_path: Path) -> None:
+    inventory = Path(shutil.copytree(kafka.lab.inventory, tmp_path / "kafka"))
+    (inventory / "apps").mkdir()
+    (inventory / "apps/billing.app.yml").write_text(
+        '---\nartifact: billing-{version}.tar\nversion: "1"\ncommand: [sleep, infinity]\nneeds: [kafka/billing]\n'
+    )
+    shutil.make_archive(str(inventory / "billing-1"), "tar", inventory / "apps")
+    site = inventory / "site.yml"
+    site.write_text(site.read_text().replace("prometheus]", "prometheus, billing]"))
+    Holdfast(replace(kafka.lab, site=str(inventory)))("deploy")
+    command = "runuser -u app-billing -- cat /proc/$(systemctl show -P MainPID app-billing)/environ"
+    variables = dict(re.findall(r"KAFKA_(\w+)=([^\0]*)", kafka.lab.run("app-c1", command)))
+    kafka.lab.run("app-c1", "systemctl disable --now app-billing")
+    credential = variables["USERNAME"], variables["PASSWORD"]
+    assert (variables["TOPIC"], variables["PORT"]) == ("billing", "9092")
+    assert (kafka.error("billing", credential), kafka.error("orders", credential)) == ("", "TOPIC_AUTHORIZATION_FAILED")
+    kafka.holdfast("deploy")

@@ -17,9 +17,9 @@ from tests.waiting import eventually
 @pytest.mark.parametrize("fault", ["kill", "partition"])
 def test_writes_resume_without_the_active_controllers_zone(kafka: Kafka, fault: str) -> None:
     lab, zone = kafka.lab.lab, kafka.leader()[-2]
-    credential = kafka.credential()
+    settings = kafka.settings()
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(kafka, "credential", lambda: credential)  # its host may be in the zone
+        patch.setattr(kafka, "settings", lambda: settings)  # their host may be in the zone
         try:
             with kafka.writing(f"zone {fault}") as ledger:
                 lab.zone_kill(zone) if fault == "kill" else lab.zone_cut(zone, "both")
@@ -60,3 +60,11 @@ def test_a_rotation_fails_no_record(kafka: Kafka) -> None:
         kafka.holdfast("rotate", "kafka/shop,kafka/etcd", "--yes")
     assert kafka.error("orders", old) == "_AUTHENTICATION"
     assert kafka.processes() == before
+
+
+def test_a_rotation_of_the_ca_fails_no_record(kafka: Kafka) -> None:
+    old = kafka.roots()
+    with kafka.writing("CA rotation", rotating=True):
+        kafka.holdfast("rotate", "pki/ca", "--yes")
+    assert old.strip() not in kafka.roots()
+    kafka.holdfast("verify", "kafka")

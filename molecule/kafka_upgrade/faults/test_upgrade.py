@@ -10,7 +10,7 @@ from tests.runs import assert_unchanged
 
 
 def releases(kafka: Kafka) -> set[str]:
-    command = "basename $(readlink /proc/$(systemctl show -P MainPID kafka)/cwd)"
+    command = "basename $(dirname $(readlink /proc/$(systemctl show -P MainPID kafka)/cwd))"
     return {kafka.lab.run(member, command).partition("-")[0] for member in MEMBERS}
 
 

@@ -35,11 +35,14 @@ VERSIONS = {
     "DescribeConfigs": 4,
     "DescribeQuorum": 2,
     "DescribeUserScramCredentials": 0,
+    "Fetch": 12,
+    "FindCoordinator": 4,
     "IncrementalAlterConfigs": 1,
-    "ListGroups": 4,
+    "ListGroups": 5,
     "ListOffsets": 7,
     "ListPartitionReassignments": 0,
     "Metadata": 12,
+    "OffsetCommit": 8,
     "OffsetFetch": 8,
     "RemoveRaftVoter": 0,
     "UnregisterBroker": 0,
@@ -93,6 +96,10 @@ class Client:
             return rest.tls_context(self._access["ca"], self._access["certificate"], self._access["key"])
         except OSError as error:
             raise Unreachable(str(error)) from error
+
+    def member(self, node: int) -> str:
+        """Return the member with a node ID, or an empty string."""
+        return next((name for name, server in self.servers.items() if server.id == node), "")
 
     def connect(self, member: str, listener: str) -> Connection:
         """Connect to a member's listener `client`, `broker` or `controller`."""

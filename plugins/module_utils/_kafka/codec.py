@@ -79,32 +79,33 @@ def _encode_item(field: Field, value: Any) -> bytes:
     return b"\0" if data is None else _varint(len(data) + 1) + data
 
 
-def _read_varint(stream: BytesIO) -> int:
+def read_varint(stream: BytesIO) -> int:
+    """Read an unsigned number of variable length."""
     (byte,) = stream.read(1)
-    return byte if byte < 1 << 7 else byte & 0x7F | _read_varint(stream) << 7
+    return byte if byte < 1 << 7 else byte & 0x7F | read_varint(stream) << 7
 
 
 def decode(fields: Sequence[Field], stream: BytesIO) -> dict[str, Any]:
     """Decode a structure. Raises ValueError or struct.error."""
     message = {field.name: _decode_field(field, stream) for field in fields}
-    for _ in range(_read_varint(stream)):
-        _read_varint(stream)
-        stream.read(_read_varint(stream))
+    for _ in range(read_varint(stream)):
+        read_varint(stream)
+        stream.read(read_varint(stream))
     return message
 
 
 def _decode_field(field: Field, stream: BytesIO) -> Any:
     if field.array:
-        return [_decode_item(field, stream) for _ in range(_read_varint(stream) - 1)]
+        return [_decode_item(field, stream) for _ in range(read_varint(stream) - 1)]
     return _decode_item(field, stream)
 
 
 def _decode_item(field: Field, stream: BytesIO) -> Any:
     if fixed := _FIXED.get(field.type):
         return fixed.unpack(stream.read(fixed.size))[0]
-    if field.type not in ("string", "bytes"):
+    if field.type not in ("string", "bytes", "records"):
         return decode(field.fields, stream)
-    if not (length := _read_varint(stream)):
+    if not (length := read_varint(stream)):
         return None
     data = stream.read(length - 1)
     return data.decode() if field.type == "string" else data

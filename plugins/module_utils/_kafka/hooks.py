@@ -11,7 +11,7 @@ from .._cluster import rest
 from .._cluster.hooks import Hooks, Options
 from .._host.login import Login
 from .._status.report import Report
-from . import cluster, installation, scram
+from . import cluster, installation, role, scram
 from .client import Client
 from .connection import Connection
 
@@ -39,13 +39,16 @@ class Adapter:
 
 def report(guard: Options, _service: str) -> Report:
     """Report this member's part in the quorum and in its partitions."""
-    name, view = guard["name"], Adapter(guard).load()
+    name, adapter = guard["name"], Adapter(guard)
+    view = adapter.load()
+    site = role.UNSET if view.error else role.read(adapter.client).name
     leader = view.is_leader(name)
+    part = "active controller" if leader else "voter" if view.servers[name].id in view.voters else "broker"
     short = [one for one in view.partitions if one.unavailable]
     return Report(
         serving=not view.down(name),
-        problems=view.missing(name),
-        role="active controller" if leader else "voter" if view.servers[name].id in view.voters else "broker",
+        problems=view.missing(name) + (["this site is fenced, and takes no records"] if site == role.FENCED else []),
+        role=f"standby {part}" if site == role.STANDBY else part,
         leader=leader,
         outage=view.error or (f"too few in-sync replicas to write to {cluster.listed(short)}" if short else ""),
     )

@@ -1,22 +1,18 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kafka's unpacked releases on this host, and its command line tools."""
+"""Kafka's release on this host, and its command line tools."""
 
 from __future__ import annotations
 
-import pwd
 import re
-import shutil
 from pathlib import Path
 
-from .._host import directories, durable
 from .._host.run import Failed, run
+from .._host.version import parse
 from .client import HOME, Client
 
 UNIT = "kafka.service"
-ARCHIVE = HOME.parent / "kafka.tar.gz"
-RELEASES = HOME.parent / "releases"
 ADMIN = "/etc/kafka/admin.properties"
 
 
@@ -34,31 +30,6 @@ def runs_other_release() -> bool:
     return _running() not in (None, HOME.resolve())
 
 
-def is_runnable() -> bool:
-    """Return whether the host has Java and the server's user."""
-    return bool(shutil.which("java")) and any(user.pw_name == "kafka" for user in pwd.getpwall())
-
-
-def activate(*, check: bool) -> bool:
-    """Make the installed archive the current release, and return whether it was not. Raises Failed or OSError."""
-    if check and not ARCHIVE.exists():
-        return True
-    target = RELEASES / ARCHIVE.resolve().parent.name
-    if HOME.resolve() == target or check:
-        return HOME.resolve() != target
-    if not target.exists():
-        staging = RELEASES / ".new"
-        shutil.rmtree(staging, ignore_errors=True)
-        directories.make_public(staging)
-        run(["tar", "-xzf", str(ARCHIVE), "-C", str(staging), "--strip-components=1", "--no-same-owner"])
-        run(["sync", "--file-system", str(staging)])
-        staging.rename(target)
-    for unused in set(RELEASES.iterdir()) - {target, HOME.resolve(), _running()}:
-        shutil.rmtree(unused)
-    durable.symlink(HOME, target)
-    return True
-
-
 def tool(main: str, *arguments: str) -> str:
     """Run one of Kafka's tools as its user, and return the output. Raises Failed."""
     java = ["java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", f"{HOME}/libs/*"]
@@ -67,8 +38,8 @@ def tool(main: str, *arguments: str) -> str:
 
 def refuse_downgrade(version: str) -> None:
     """Raise Failed if a version is of an older series than this member's, whose metadata it may not read."""
-    current = HOME.resolve().name.partition("-")[0]
-    if version and [*map(int, version.split(".")[:2])] < [*map(int, current.split(".")[:2])]:
+    current = HOME.resolve().parent.name.partition("-")[0]
+    if version and parse(version)[:2] < parse(current)[:2]:
         raise Failed(f"kafka_version ({version}): this member has {current}, and a downgrade is not supported")
 
 

@@ -65,16 +65,17 @@ def record(store: Store) -> None:
         store.put(RECORD, own)
 
 
-def ensure(client: Client, store: Store, surveyed: Mapping[str, str], confirmed: Collection[str]) -> bool:
+def ensure(client: Client, store: Store, surveyed: Mapping[str, str], confirmed: Collection[str] | None) -> bool:
     """Format empty storage, and return whether it was empty. surveyed: the clusters of the members in the run.
 
     Only one controller may be asked to while all members are empty: it becomes the only voter of a new cluster.
+    confirmed: None in a restore, which is meant to replace a lost cluster.
     """
     with directories.locked(DATA.parent):
         if cluster_id():
             return False
         found = {name: surveyed[name] if name in surveyed else _query(client, name) for name in client.servers}
-        cluster = choose(found, (store.get(RECORD) or ("",))[0], confirmed)
+        cluster = choose(found, "" if confirmed is None else (store.get(RECORD) or ("",))[0], confirmed or ())
         # The first byte keeps the ID from starting with a dash, which tools take for an option.
         chosen = cluster or base64.urlsafe_b64encode(b"\x68" + secrets.token_bytes(15)).decode().rstrip("=")
         options = (f"--config={CONFIGURATION}", f"--cluster-id={chosen}")

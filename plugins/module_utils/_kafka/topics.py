@@ -61,7 +61,7 @@ class Topics:
         self.client, self.names = client, names
         self.ids: dict[str, bytes] = {}
 
-    def read(self, _live: object) -> Iterator[tuple[tuple[str, str], dict[str, Any]]]:
+    def read(self, _live: object = None) -> Iterator[tuple[tuple[str, str], dict[str, Any]]]:
         """See Kind."""
         topics = [topic for topic in self.client.call("Metadata")["Topics"] if topic["Name"] in self.names]
         self.ids = {topic["Name"]: topic["TopicId"] for topic in topics}

@@ -15,7 +15,7 @@ from typing import Any
 from .._host.login import Refused
 from .._reconcile.plan import Change
 from .._reconcile.run import Kind
-from . import scram
+from . import acls, scram
 from .client import Client, require
 
 #: The protocol's number of each is its position plus 2, because 0 is UNKNOWN and 1 is ANY.
@@ -35,21 +35,14 @@ _OPERATIONS = (
 )
 _RESOURCES = ("topic", "group", "cluster", "transactional_id")
 _PATTERNS = ("match", "literal", "prefixed")
-_TABLES, _ANY, _FIRST = (_PERMISSIONS, _OPERATIONS, _RESOURCES, _PATTERNS), 1, 2
+_TABLES, _FIRST = (_PERMISSIONS, _OPERATIONS, _RESOURCES, _PATTERNS), 2
 Objects = Iterator[tuple[tuple[str, ...], Mapping[str, Any]]]
 
 
-def _acl(key: Sequence[str]) -> dict[str, Any]:
-    """Return an ACL both as an item of `Creations` and of `Filters`."""
-    permission, operation, resource, pattern = (table.index(one) + _FIRST for table, one in zip(_TABLES, key[2:]))
-    values = {"ResourceType": resource, "ResourceName": key[6], "Principal": f"User:{key[1]}", "Host": "*"}
-    return {
-        **values,
-        **{f"{name}Filter": value for name, value in values.items()},
-        **dict.fromkeys(("ResourcePatternType", "PatternTypeFilter"), pattern),
-        "Operation": operation,
-        "PermissionType": permission,
-    }
+def to_acl(user: str, *names: str) -> acls.Acl:
+    """Return the ACL of a key without its kind."""
+    permission, operation, resource, pattern = (table.index(one) + _FIRST for table, one in zip(_TABLES, names))
+    return acls.Acl(f"User:{user}", permission, operation, resource, pattern, names[4])
 
 
 class Users:
@@ -59,7 +52,7 @@ class Users:
         self.client, self.passwords = client, passwords
         self.kinds = {
             "acl": Kind(self._read_acls, delete=self._delete_acl, bulk=self._create_acls),
-            "quota": Kind(self._read_quotas, self._write_quota),
+            "quota": Kind(self.read_quotas, self.write_quota),
             "user": Kind(self._read_users, self._write_user),
         }
 
@@ -85,27 +78,25 @@ class Users:
         require(response["Results"], [user])
 
     def _read_acls(self, _live: object) -> Objects:
-        everything = dict.fromkeys(("ResourceTypeFilter", "PatternTypeFilter", "Operation", "PermissionType"), _ANY)
-        for resource in self.client.call("DescribeAcls", "", "broker", **everything, HostFilter="*")["Resources"]:
-            for acl in resource["Acls"]:
-                numbers = (acl["PermissionType"], acl["Operation"], resource["ResourceType"], resource["PatternType"])
-                names = [dict(enumerate(table, _FIRST)).get(one, str(one)) for table, one in zip(_TABLES, numbers)]
-                yield ("acl", acl["Principal"].removeprefix("User:"), *names, resource["ResourceName"]), {"host": "*"}
+        for acl in sorted(acl for acl in acls.read(self.client) if acl.host == "*"):
+            names = [dict(enumerate(table, _FIRST)).get(one, str(one)) for table, one in zip(_TABLES, acl[1:5])]
+            yield ("acl", acl.principal.removeprefix("User:"), *names, acl.resource), {"host": "*"}
 
     def _create_acls(self, changes: Sequence[Change[Any]]) -> None:
-        response = self.client.call("CreateAcls", Creations=[_acl(change.key) for change in changes])
-        require(response["Results"], map(str, changes))
+        acls.create(self.client, (to_acl(*change.key[1:]) for change in changes))
 
     def _delete_acl(self, change: Change[Any]) -> None:
-        require(self.client.call("DeleteAcls", Filters=[_acl(change.key)])["FilterResults"], [change.key[1]])
+        acls.delete(self.client, [to_acl(*change.key[1:])])
 
-    def _read_quotas(self, _live: object) -> Objects:
+    def read_quotas(self, _live: object = None) -> Objects:
+        """Yield the quotas of single users."""
         named_users = [{"EntityType": "user", "MatchType": 2}]
         for entry in self.client.call("DescribeClientQuotas", Components=named_users, Strict=True)["Entries"]:
             if user := entry["Entity"][0]["EntityName"]:
                 yield ("quota", user), {one["Key"]: one["Value"] for one in entry["Values"]}
 
-    def _write_quota(self, change: Change[Any]) -> None:
+    def write_quota(self, change: Change[Any]) -> None:
+        """Set or remove the quota of a user."""
         values = dict.fromkeys(change.current or {}) | (change.desired or {})
         operations = [{"Key": key, "Value": value, "Remove": value is None} for key, value in values.items()]
         entry = {"Entity": [{"EntityType": "user", "EntityName": change.key[1]}], "Ops": operations}

@@ -102,8 +102,8 @@ def _mismatches(
         yield f"both sites are named {site.name}", "give each site its own name"
     own, others = _members(site, catalogue), _members(peer, catalogue)
     if not own or own.keys() != others.keys():
-        streamed = own.keys() ^ others.keys() or [service.name for service in catalogue.following("stream")]
-        yield f"both sites must run {', '.join(sorted(streamed))}", "add it to a pool"
+        streamed = " or ".join(service.name for service in catalogue.following("stream"))
+        yield f"both sites must run {', '.join(sorted(own.keys() ^ others.keys())) or streamed}", "add it to a pool"
     for service in own.keys() & others.keys():
         for field in ("name", "address"):
             if shared := {one[field] for one in own[service]} & {one[field] for one in others[service]}:

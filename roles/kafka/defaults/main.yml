@@ -32,6 +32,38 @@ kafka_move_timeout: 1h
 # Member that `remove` removes from the cluster, whether running or dead. Set by `holdfast remove HOST`.
 kafka_remove_member: "{{ remove_host | default('') }}"
 
+# Backup and restore
+# ------------------
+# Schedule of the backups of topics, ACLs, quotas and offsets, as a systemd.time(7) calendar expression.
+kafka_backup_calendar: hourly
+
+# Number of backups to keep for each period.
+kafka_backup_keep: {hourly: 24, daily: 7, weekly: 4, monthly: 12}
+
+# Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the latest backup.
+# `holdfast restore kafka --to TIME` sets it.
+kafka_restore_time: ""
+
+# Consumer groups that a restore returns to the backup's offsets. Other groups get only those that they lack.
+kafka_restore_groups: []
+
+# Standby site
+# ------------
+# Size of MirrorMaker's heap, in MiB or with a unit. It runs on one broker of the standby.
+kafka_standby_heap: 1024
+
+# How long a planned failover waits for the last records, in seconds or with a unit. Neither site takes records meanwhile.
+kafka_failover_timeout: 120
+
+# Phase that the `failover` operation performs; playbooks/failover.yml sets it.
+kafka_failover_phase: "{{ failover_phase | default('plan') }}"
+
+# Whether a failover loses no record; `holdfast failover --planned` sets it.
+kafka_failover_planned: "{{ failover_planned | default(false) }}"
+
+# Whether the other site is known to be off; `holdfast failover --fenced` sets it.
+kafka_failover_fenced: "{{ failover_fenced | default(false) }}"
+
 # Release
 # -------
 # Exact Kafka release, such as 4.3.2. Set it in group_vars/all. If empty, the lock file decides. A member with data keeps its version until an upgrade.

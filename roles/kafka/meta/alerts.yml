@@ -40,6 +40,15 @@ groups:
           summary: "The consumer group {{ $labels.group }} has been over 10,000 records behind on {{ $labels.topic }} for 30 minutes, and falls further behind"
           runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kafkaconsumerlaggrowing
 
+      # The active site reports the current time. The alert outlasts its metric by a day.
+      - alert: KafkaStandbyLagging
+        expr: time() - max(last_over_time(kafka_standby_synced_timestamp_seconds[1d])) > 300
+        for: 5m
+        labels: {severity: warning, service: kafka}
+        annotations:
+          summary: "This site's Kafka lacks over five minutes of the active site's records, or does not follow it"
+          runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kafkastandbylagging
+
       - alert: MetricsMissing
         expr: >-
           node_systemd_unit_state{name="kafka.service", state="active"} == 1 unless on (host) time() - kafka_metrics_timestamp_seconds < 300

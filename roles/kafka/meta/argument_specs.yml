@@ -45,6 +45,51 @@ argument_specs:
         description: Member that `remove` removes from the cluster, whether running or dead. Set by `holdfast remove HOST`.
         type: str
         default: remove_host | default('')
+      kafka_backup_calendar:
+        description: Schedule of the backups of topics, ACLs, quotas and offsets, as a systemd.time(7) calendar expression.
+        type: str
+        default: hourly
+      kafka_backup_keep:
+        description: Number of backups to keep for each period.
+        type: dict
+        default:
+          hourly: 24
+          daily: 7
+          weekly: 4
+          monthly: 12
+      kafka_restore_time:
+        description: 'Backup to restore: a backup ID, or a time (the latest backup before it). An empty string selects the
+          latest backup. `holdfast restore kafka --to TIME` sets it.'
+        type: str
+        default: ''
+      kafka_restore_groups:
+        description: Consumer groups that a restore returns to the backup's offsets. Other groups get only those that they
+          lack.
+        type: list
+        elements: str
+        default: []
+      kafka_standby_heap:
+        description: Size of MirrorMaker's heap, in MiB or with a unit. It runs on one broker of the standby.
+        type: raw
+        default: 1024
+      kafka_failover_timeout:
+        description: How long a planned failover waits for the last records, in seconds or with a unit. Neither site takes
+          records meanwhile.
+        type: raw
+        default: 120
+      kafka_failover_phase:
+        description: Phase that the `failover` operation performs; playbooks/failover.yml sets it.
+        type: str
+        choices: [inspect, plan, promote, finish]
+        default: plan
+      kafka_failover_planned:
+        description: Whether a failover loses no record; `holdfast failover --planned` sets it.
+        type: bool
+        default: false
+      kafka_failover_fenced:
+        description: Whether the other site is known to be off; `holdfast failover --fenced` sets it.
+        type: bool
+        default: false
       kafka_version:
         description: Exact Kafka release, such as 4.3.2. Set it in group_vars/all. If empty, the lock file decides. A member
           with data keeps its version until an upgrade.
@@ -87,4 +132,24 @@ argument_specs:
   remove:
     short_description: Remove a member
     description: Moves its partitions to the other brokers first.
+    options: {}
+  backup:
+    short_description: Back up the topics, ACLs, quotas and offsets now
+    description: A backup has no records.
+    options: {}
+  prepare:
+    short_description: Install and configure Kafka without starting it
+    description: Afterwards, empty hosts can be restored.
+    options: {}
+  restore:
+    short_description: Add what a backup has and the cluster lacks
+    description: Bootstraps a new cluster if all members are empty.
+    options: {}
+  drill:
+    short_description: Test the latest backup
+    description: Restores to a temporary server on one member, and removes it.
+    options: {}
+  failover:
+    short_description: Perform one phase of a failover to this site
+    description: Run by playbooks/failover.yml.
     options: {}

@@ -35,7 +35,7 @@
 
     - name: Delete the removed member's metrics
       ansible.builtin.file:
-        path: /var/lib/holdfast/kafka/metrics/kafka.prom
+        path: /var/lib/holdfast/kafka/metrics
         state: absent
       when: inventory_hostname == kafka_remove_member
 

@@ -10,18 +10,16 @@
       holdfast.platform.kafka_member:
         state: healthy
 
-    - name: Install the new archive
+    - name: Install the new release
       holdfast.platform.artifact:
-
-    - name: Unpack the new archive
-      holdfast.platform.kafka_member:
-        state: installed
+      register: __kafka_installed
 
     # The guard finds the servers that still run the old release.
     - name: Restart the servers
       holdfast.platform.member:
         service: kafka
-        units: [kafka.service]
+        units: "{{ __kafka_units }}"
+        effects: "{{ {__kafka_mirror_unit: 'restart'} if __kafka_mirrors and __kafka_installed.changed else {} }}"
         guard: "{{ __kafka_guard }}"
         timeout: "{{ __kafka_timeout }}"
       register: __kafka_restarted

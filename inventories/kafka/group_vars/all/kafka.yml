@@ -14,6 +14,7 @@ kafka_users:
       - {topic: orders, operations: [read, write]}
       - {topic: "infrastructure-*", operations: [describe, describe_configs]}
       - {group: "shop-*", operations: [read]}
+      - {transactional_id: "shop-*", operations: [write, describe]}
     quota: {producer_byte_rate: 10485760}
 
 # Lab hosts share one machine.

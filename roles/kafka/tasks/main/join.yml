@@ -4,11 +4,25 @@
   module_defaults:
     holdfast.platform.kafka_member:
       guard: "{{ __kafka_guard }}"
+      restoring: "{{ __kafka_restoring | default(false) }}"
       confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   vars:
-    __kafka_empty: "{{ __kafka_clusters | dict2items | rejectattr('value') | map(attribute='key') | sort }}"
+    __kafka_clusters: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__kafka_storage', 'cluster']))) }}"
     __kafka_first: "{{ (__kafka_empty | select('in', __kafka_site.kafka_controllers) | list + __kafka_empty) | first }}"
   block:
+    - name: Inspect the storage
+      holdfast.platform.kafka_member:
+        state: inspected
+      register: __kafka_storage
+
+    - name: Refuse to bootstrap if backups of a previous cluster exist
+      holdfast.platform.restic:
+        settings: "{{ __kafka_backup }}"
+        operation: assert_empty
+        confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
+      when: __kafka_repositories | length > 0 and __kafka_empty | length == __kafka_servers | length and not __kafka_restoring | default(false)
+      run_once: true
+
     - name: Format the storage of the first empty member
       holdfast.platform.kafka_member:
         state: formatted

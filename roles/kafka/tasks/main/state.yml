@@ -3,6 +3,6 @@
   holdfast.platform.kafka_state:
     guard: "{{ __kafka_guard }}"
     topics: "{{ lookup('holdfast.platform.kafka', 'topics', __kafka_site.kafka_topics) }}"
-    accounts: "{{ lookup('holdfast.platform.kafka', 'accounts', lookup('holdfast.platform.accounts', 'kafka', __kafka_site.kafka_users)) }}"
+    accounts: "{{ lookup('holdfast.platform.kafka', 'accounts', __kafka_accounts) }}"
     confirm_data_loss: "{{ site_confirm_data_loss | default([]) }}"
   run_once: true

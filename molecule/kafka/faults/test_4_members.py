@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A lost disk, a new broker, a removed member, and the loss of all disks."""
+"""A lost disk, a new broker, a removed member that runs or is dead, and the loss of all disks."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from pathlib import Path
 import yaml
 
 from molecule.kafka.conftest import MEMBERS, PARTITIONS, Kafka
+from molecule.kafka.faults.test_1_state import TOPICS
 from tests.operating import Holdfast
 from tests.runs import assert_succeeded
 
@@ -61,19 +62,48 @@ def test_a_new_broker_gets_its_share_and_then_replaces_a_member(kafka: Kafka, tm
     three("verify", "kafka")
 
 
-def test_empty_disks_become_a_new_cluster_only_on_request_here_with_dedicated_roles(
-    kafka: Kafka, tmp_path: Path
-) -> None:
-    hosts = (*MEMBERS, "spare-b1")
-    four = site_with(kafka, hosts, tmp_path)
+def test_a_dead_member_is_replaced(kafka: Kafka, tmp_path: Path) -> None:
+    four = site_with(kafka, (*MEMBERS, "spare-b1"), tmp_path)
+    kafka.lab.run("data-b1", WIPE)
+    kafka.lab.stop("spare-b1")
+    try:
+        with kafka.writing("dead member"):
+            four("deploy", "kafka", "--limit", "!spare-b1")
+            four("remove", "spare-b1", "--service", "kafka", "--yes")
+        assert kafka.replicas("orders") == [set(MEMBERS)] * PARTITIONS
+        kafka.holdfast("verify", "kafka")
+    finally:
+        kafka.lab.start("spare-b1")
+
+
+def wipe_all(kafka: Kafka) -> None:
+    for host in (*MEMBERS, "spare-b1"):
+        kafka.lab.run(host, f"systemctl kill --signal=KILL kafka; {WIPE}")
+
+
+def test_empty_disks_are_restored_here_with_dedicated_roles(kafka: Kafka, tmp_path: Path) -> None:
+    four = site_with(kafka, (*MEMBERS, "spare-b1"), tmp_path)
     roles = {"kafka_brokers": list(REPLACED), "kafka_controllers": list(MEMBERS)}
     (tmp_path / "kafka/group_vars/all/roles.yml").write_text(yaml.safe_dump(roles), encoding="utf-8")
-    for host in hosts:
-        kafka.lab.run(host, f"systemctl kill --signal=KILL kafka; {WIPE}")
+    wipe_all(kafka)
     assert "A bootstrap needs all members" in " ".join(four("deploy", "kafka", "--limit", "data-a1", code=2).split())
-    output = " ".join(four("deploy", "kafka", code=2).split())
-    assert {kafka.lab.run(host, "ls /var/lib/kafka/data") for host in hosts} == {""}
-    four("deploy", "--yes", "--confirm-data-loss", re.findall(r"--confirm-data-loss ([^\s)]+)", output)[0])
+    assert "have backups of a previous kafka cluster" in " ".join(four("deploy", "kafka", code=2).split())
+    assert {kafka.lab.run(host, "ls /var/lib/kafka/data") for host in (*MEMBERS, "spare-b1")} == {""}
+    four("restore", "kafka", "--yes")
     assert kafka.error("orders") == ""
     assert kafka.replicas("orders") == [set(REPLACED)] * PARTITIONS
+    assert "by-hand" in kafka.tool(TOPICS, "--list").split()
+    assert kafka.offsets() == {}
     four("verify", "kafka,credentials")
+
+
+def test_empty_disks_become_a_new_cluster_once_its_backups_and_its_records_are_given_up(kafka: Kafka) -> None:
+    wipe_all(kafka)
+    confirmed: list[str] = []
+    for loss in ("have backups of a previous kafka cluster", "this site had the Kafka cluster"):
+        output = " ".join(kafka.holdfast("deploy", "kafka", "--yes", *confirmed, code=2).split())
+        assert loss in output
+        confirmed += ["--confirm-data-loss", re.findall(r"--confirm-data-loss ([^\s)]+)", output)[0]]
+    kafka.holdfast("deploy", "kafka", "--yes", *confirmed)
+    assert kafka.error("orders") == ""
+    assert "by-hand" not in kafka.tool(TOPICS, "--list").split()

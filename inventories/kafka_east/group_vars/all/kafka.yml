@@ -1,0 +1,1 @@
+../../../kafka/group_vars/all/kafka.yml

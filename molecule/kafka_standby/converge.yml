@@ -1,0 +1,3 @@
+---
+- name: Converge the site with the release that has MirrorMaker
+  ansible.builtin.import_playbook: ../kafka_upgrade/converge.yml
