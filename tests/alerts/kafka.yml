@@ -71,3 +71,18 @@ tests:
             exp_annotations:
               summary: Kafka runs on a1, but its metrics are missing or old
               runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#metricsmissing
+
+  # The standby has caught up for ten minutes, and then its metric disappears.
+  - interval: 1m
+    input_series:
+      - {series: 'kafka_standby_synced_timestamp_seconds{host="a1", role="standby"}', values: 0+60x10 stale}
+      - {series: 'kafka_standby_synced_timestamp_seconds{host="b1", role="standby"}', values: 0x60}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: KafkaStandbyLagging, exp_alerts: []}
+      - eval_time: 60m
+        alertname: KafkaStandbyLagging
+        exp_alerts:
+          - exp_labels: {severity: warning, service: kafka}
+            exp_annotations:
+              summary: This site's Kafka lacks over five minutes of the active site's records, or does not follow it
+              runbook_url: https://example.org/holdfast/platform/docs/operations/alerts.md#kafkastandbylagging

@@ -60,14 +60,17 @@
       when: not ansible_check_mode
 
     - name: Start the proxy
-      holdfast.platform.member:
-      module_defaults:
-        holdfast.platform.member: "{{ __ollama_member }}"
+      holdfast.platform.member: &member
+        service: ollama
+        units: "{{ __ollama_units }}"
+        effects: "{{ __ollama_bundle.effects }}"
+        bundles: [ollama]
+        rollback: "{{ __ollama_bundle.rollback }}"
+        ready: {url: "{{ __ollama_url }}/", ca: "{{ __ollama_pki }}/ca.crt"}
+        guard: "{{ __ollama_guard }}"
 
 - name: Update the running members one at a time
-  holdfast.platform.member:
-  module_defaults:
-    holdfast.platform.member: "{{ __ollama_member }}"
+  holdfast.platform.member: *member
   when: __ollama_is_serving
   throttle: 1
 

@@ -16,15 +16,6 @@ __ollama_declared: {ollama_models: "{{ ollama_models }}", ollama_users: "{{ olla
 # The models that differ from their declaration, according to the last listing.
 __ollama_due: "{{ query('holdfast.platform.ollama_models', __ollama_declared, installed=__ollama_listed.json.models | default([])) }}"
 
-__ollama_member:
-  service: ollama
-  units: "{{ __ollama_units }}"
-  effects: "{{ __ollama_bundle.effects }}"
-  bundles: [ollama]
-  rollback: "{{ __ollama_bundle.rollback }}"
-  ready: {url: "{{ __ollama_url }}/", ca: "{{ __ollama_pki }}/ca.crt"}
-  guard: "{{ __ollama_guard }}"
-
 __ollama_reserved_environment: {OLLAMA_HOST: "{{ __ollama_server }}", OLLAMA_MODELS: "{{ __ollama_store }}"}
 __ollama_environment: >-
   {{ {'OLLAMA_NO_CLOUD': 1} | combine(ollama_environment | holdfast.platform.unreserved('ollama_environment', __ollama_reserved_environment),
