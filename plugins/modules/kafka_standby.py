@@ -98,7 +98,7 @@ def perform(params: dict[str, Any], *, check: bool) -> dict[str, Any]:
         if problem := pair.problem() or until(lambda: pair.lag(mirror.synced(pair.own)), params["timeout"], 2):
             raise Failed(problem)
     elif step == "promote" and not check:
-        changed, lines = pair.own.name != role.ACTIVE, pair.promote(params["timeout"], **mode)
+        changed = bool(lines := pair.promote(params["timeout"], **mode))
     elif step != "inspect":
         lines = pair.plan(mirror.synced(pair.own), **mode)
     return {"changed": changed, "standby": pair.own.name == role.STANDBY, "lines": [f"kafka: {one}" for one in lines]}

@@ -57,3 +57,13 @@ def test_a_lost_administrator_is_reset_as_the_manual_says(graph: Graph) -> None:
     graph.holdfast("deploy", "neo4j")
     assert graph.users() == {"holdfast_b", "shop_b"}
     assert graph.query("MATCH (node:Rotation) RETURN count(node)")[0][0] > 0
+
+
+def test_a_restart_and_a_new_ca_each_end_with_a_running_server(graph: Graph) -> None:
+    before, roots = graph.process(), graph.ca.read_text()
+    graph.holdfast("restart", "neo4j", "--yes")
+    assert graph.process() != before
+    graph.holdfast("rotate", "pki/ca", "--yes")
+    graph.ca.write_text(graph.lab.run("app-c1", "cat /etc/holdfast/ca.crt"))
+    assert roots.strip() not in graph.ca.read_text()
+    assert graph.query("RETURN 1") == [[1]]

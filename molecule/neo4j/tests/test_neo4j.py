@@ -26,3 +26,10 @@ def test_a_connection_needs_tls(graph: Graph) -> None:
 
 def test_status_shows_the_server(graph: Graph) -> None:
     assert graph.holdfast.services()["neo4j"]["state"] == "healthy"
+
+
+def test_an_application_host_reaches_the_server_by_the_name_that_connect_prints(graph: Graph) -> None:
+    name = "neo4j.neo4j.internal"
+    assert name in graph.holdfast("connect", "neo4j", "--user", "shop")
+    client = f"openssl s_client -brief -connect {name}:7687 -verify_hostname {name} -CAfile /etc/holdfast/ca.crt"
+    assert "Verification: OK" in graph.lab.run("app-c1", f"{client} 2>&1")

@@ -31,14 +31,14 @@ class Pair:
         self.own, self.peer = role.read(self.local), role.find(self.remote)
 
     def join(self, confirmed: Collection[str], *, declared_standby: bool, check: bool) -> bool:
-        """Give a new cluster its role, or make a fenced one the standby. Returns whether there was a change."""
+        """Give a new cluster its role, or make one that was replaced the standby. Returns whether there was a change."""
         own = self.own if check else role.yield_to(self.local, self.own, self.peer)
         peer = self.peer or Role()
-        if own.name != UNSET and (own.name != FENCED or peer.name != ACTIVE):
+        if own.name != UNSET and not (peer.name == ACTIVE and peer.generation > own.generation):
             return own != self.own
         has_records = any(progress.ends(self.local).values())
         # An empty cluster never takes over by itself: the other site may have the only records.
-        follows = own.name == FENCED or declared_standby or (peer.name != UNSET and not has_records)
+        follows = peer.name == ACTIVE or declared_standby or (peer.name != UNSET and not has_records)
         if follows and has_records:
             identity = self.local.call("Metadata", Topics=[])["ClusterId"]
             what = f"to become the standby of {self.other}, this site deletes its topics and their records"
@@ -56,8 +56,8 @@ class Pair:
         def topics() -> list[str]:
             return [one["Name"] for one in self.local.call("Metadata")["Topics"] if not one["Name"].startswith("__")]
 
-        if names := topics():
-            role.write(self.local, Role(FENCED, own.generation))
+        if (names := topics()) and own.name == UNSET:
+            role.write(self.local, Role(FENCED))
         for batch in (names[start : start + 100] for start in range(0, len(names), 100)):
             require(self.local.call("DeleteTopics", Topics=[{"Name": name} for name in batch])["Responses"], batch)
         if left := until(topics, 60):
@@ -69,10 +69,10 @@ class Pair:
             return f"this site's role is {self.own.name}; deploy it, or rerun an interrupted failover"
         if not self.peer:
             return f"no broker of {self.other} responds"
-        if (self.own.name, self.peer.name) == (STANDBY, STANDBY):
-            return "neither site is active; fail over to the one that has the records"
-        if self.own.generation != self.peer.generation or {self.own.name, self.peer.name} != {ACTIVE, STANDBY}:
-            return f"{self.other} is {self.peer.name} in generation {self.peer.generation}; see docs/services/kafka.md"
+        if self.own.generation != self.peer.generation or self.peer.name == UNSET:
+            return f"{'this site' if self.own.generation < self.peer.generation else self.other} does not follow; deploy it"
+        if {self.own.name, self.peer.name} != {ACTIVE, STANDBY}:
+            return f"this site is {self.own.name}, and {self.other} is {self.peer.name}; fail over to the right one"
         return ""
 
     def lag(self, synced: float) -> str:
@@ -111,16 +111,16 @@ class Pair:
         return lines if self.peer or fenced else [*lines, isolated]
 
     def promote(self, timeout: int, *, planned: bool, fenced: bool) -> list[str]:
-        """Make this site the active one, and return what the operator should know. timeout: seconds to catch up."""
+        """Make this site the active one, and return notes unless it already was. timeout: seconds to catch up."""
         self._require_promotable(planned=planned, fenced=fenced)
-        if self.own.name == ACTIVE:
+        if self.own.name == ACTIVE and self.peer != self.own:
             return []
         lines, peer = [], self.peer or Role()
         if planned and self.own.name == STANDBY and peer.name in (ACTIVE, FENCED):
             lines = self._catch_up(peer, timeout)
         role.write(self.local, Role(ACTIVE, self.own.generation + 1))
         # Otherwise it fences itself within seconds, or as soon as it can reach this site.
-        if peer.name == ACTIVE and not planned:
+        if peer.name == ACTIVE:
             try:
                 role.write(self.remote, Role(FENCED, peer.generation))
             except Failed as error:

@@ -26,5 +26,6 @@
     files: "{{ __neo4j_files | combine(__neo4j_backup_declared | holdfast.platform.backup_files) }}"
     directories: "{{ __neo4j_directories }}"
     validate: >-
-      {{ [] if ansible_check_mode and __neo4j_installed.changed else [__neo4j_as_server + ['/opt/neo4j/current/bin/neo4j-admin', 'server', 'validate-config']] }}
+      {{ [] if ansible_check_mode and __neo4j_installed.changed
+         else [__neo4j_as_server + ['/opt/neo4j/current/bin/neo4j-admin', 'server', 'validate-config']] }}
   register: __neo4j_bundle

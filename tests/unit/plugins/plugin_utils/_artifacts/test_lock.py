@@ -51,7 +51,13 @@ def load(directory: Path, entry: dict[str, Any]) -> artifact_lock.Artifact:
 def test_collection_lock_file_is_valid() -> None:
     lock = artifact_lock.load()
     assert lock.artifacts["etcd"].images[0].reference == f"registry.k8s.io/etcd:{lock.artifacts['etcd'].version}-0"
-    assert [name for name, artifact in lock.artifacts.items() if not artifact.build] == ["keycloak", "kafka", "helm"]
+    assert [name for name, artifact in lock.artifacts.items() if not artifact.build] == [
+        "keycloak",
+        "kafka",
+        "neo4j",
+        "ollama",
+        "helm",
+    ]
 
 
 def test_placeholders_are_filled_in(tmp_path: Path) -> None:
