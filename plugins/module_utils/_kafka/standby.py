@@ -31,7 +31,7 @@ class Pair:
         self.own, self.peer = role.read(self.local), role.find(self.remote)
 
     def join(self, confirmed: Collection[str], *, declared_standby: bool, check: bool) -> bool:
-        """Give a new cluster its role, or make one that was replaced the standby. Returns whether there was a change."""
+        """Give a new cluster its role, or make one that was replaced the standby. Returns whether it did."""
         own = self.own if check else role.yield_to(self.local, self.own, self.peer)
         peer = self.peer or Role()
         if own.name != UNSET and not (peer.name == ACTIVE and peer.generation > own.generation):
@@ -70,7 +70,8 @@ class Pair:
         if not self.peer:
             return f"no broker of {self.other} responds"
         if self.own.generation != self.peer.generation or self.peer.name == UNSET:
-            return f"{'this site' if self.own.generation < self.peer.generation else self.other} does not follow; deploy it"
+            older = "this site" if self.own.generation < self.peer.generation else self.other
+            return f"{older} does not follow; deploy it"
         if {self.own.name, self.peer.name} != {ACTIVE, STANDBY}:
             return f"this site is {self.own.name}, and {self.other} is {self.peer.name}; fail over to the right one"
         return ""

@@ -103,6 +103,7 @@ __kafka_mirror_settings:
   "active.consumer.request.timeout.ms": 10000
   "standby.producer.max.request.size": 33554432
   "standby.producer.enable.idempotence": true
+  "standby.plugin.discovery": service_load
   "standby.scheduled.rebalance.max.delay.ms": 0
   # Holdfast reads these positions to measure the lag.
   "standby.offset.flush.interval.ms": 5000
