@@ -9,11 +9,12 @@ import re
 import time
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 import pytest
-from confluent_kafka import Producer
+from confluent_kafka import KafkaException, Producer
 
 from molecule.kafka.conftest import MEMBERS, PARTITIONS, PRODUCER, Kafka
 from tests.lab.running import running
@@ -34,7 +35,7 @@ def west() -> Kafka:
 
 
 def write(settings: dict[str, Any], key: str, numbers: Iterable[int]) -> list[int]:
-    """Write records, and return those that were acknowledged."""
+    """Write records until they are refused, and return those that were acknowledged."""
     # An idempotent producer cannot continue after a refusal.
     producer, acknowledged = Producer(settings | PRODUCER | {"enable.idempotence": False, "acks": "all"}), []
 
@@ -42,9 +43,10 @@ def write(settings: dict[str, Any], key: str, numbers: Iterable[int]) -> list[in
         if not error:
             acknowledged.append(int(message.value()))
 
-    for number in numbers:
-        producer.produce("orders", str(number), key, number % PARTITIONS, on_delivery=delivered)
-        producer.poll(0)
+    with suppress(KafkaException):  # the topic is refused
+        for number in numbers:
+            producer.produce("orders", str(number), key, number % PARTITIONS, on_delivery=delivered)
+            producer.poll(0)
     producer.flush()
     return sorted(acknowledged)
 
