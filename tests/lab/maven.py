@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Libraries from Maven Central, for programs whose own archives the lab cannot download."""
+"""Libraries from Maven Central, for services whose own archives the lab cannot download."""
 
 from __future__ import annotations
 

@@ -51,7 +51,7 @@ class Pair:
         return True
 
     def _empty(self, own: Role) -> None:
-        """MirrorMaker copies each topic from its start, so a record that stayed would be there twice."""
+        """MirrorMaker replicates each topic from its start, so a record that stayed would be there twice."""
 
         def topics() -> list[str]:
             return [one["Name"] for one in self.local.call("Metadata")["Topics"] if not one["Name"].startswith("__")]
@@ -95,6 +95,8 @@ class Pair:
             return
         if not self.peer and planned:
             raise Failed(f"no broker of {self.other} responds, so a planned failover is impossible")
+        if self.peer and self.peer.name == UNSET:
+            raise Failed(f"{self.other} has no role, so it could not be fenced; deploy it first")
         if not self.peer and self.own.name == FENCED and not fenced:
             raise Failed(f"this site is fenced, and {self.other} may be active; if it is off, rerun with --fenced")
         if self.peer and self.peer.generation > self.own.generation:
@@ -108,7 +110,7 @@ class Pair:
         if planned:
             return [f"{self.other} stops taking records, and this site is promoted once it has all of them."]
         lines = [f"{self._age(synced)}; later ones may be lost."]
-        isolated = f"if {self.other} is only cut off, it takes records until it reaches this site again."
+        isolated = f"if {self.other} is only partitioned, it takes records until it reaches this site again."
         return lines if self.peer or fenced else [*lines, isolated]
 
     def promote(self, timeout: int, *, planned: bool, fenced: bool) -> list[str]:

@@ -40,6 +40,7 @@ def test_a_pair_has_one_active_site_and_its_standby(own: str, peer: str, problem
     ("own", "peer", "reason"),
     [
         ("unset 0", "active 0", "deploy it first"),
+        ("standby 0", "unset 0", "north has no role"),
         ("fenced 0", "active 1", "has not followed north"),
         ("active 0", "active 1", "has not followed north"),
         ("standby 0", "active 1", "has not followed north"),
@@ -51,7 +52,7 @@ def test_a_site_that_may_lack_the_latest_generation_is_not_promoted(own: str, pe
         pair(own, peer).plan(0, planned=False, fenced=False)
 
 
-def test_the_plan_warns_of_a_standby_that_never_caught_up_and_of_a_site_that_may_be_cut_off() -> None:
+def test_the_plan_warns_of_a_standby_that_never_caught_up_and_of_a_site_that_may_be_partitioned() -> None:
     never, isolated = pair("standby 0", "").plan(0, planned=False, fenced=False)
     assert "has never had all records of north" in never
-    assert "if north is only cut off" in isolated
+    assert "if north is only partitioned" in isolated
