@@ -76,9 +76,9 @@ def test_an_application_gets_the_topic_and_the_user_that_it_asks_for(kafka: Kafk
     inventory = Path(shutil.copytree(kafka.lab.inventory, tmp_path / "kafka"))
     (inventory / "apps").mkdir()
     (inventory / "apps/billing.app.yml").write_text(
-        '---\nartifact: billing-{version}.tar\nversion: "1"\ncommand: [sleep, infinity]\nneeds: [kafka/billing]\n'
+        '---\nartifact: files/billing-{version}.tar\nversion: "1"\ncommand: [sleep, infinity]\nneeds: [kafka/billing]\n'
     )
-    shutil.make_archive(str(inventory / "billing-1"), "tar", inventory / "apps")
+    shutil.make_archive(str(inventory / "files/billing-1"), "tar", inventory / "apps")
     site = inventory / "site.yml"
     site.write_text(site.read_text().replace("prometheus]", "prometheus, billing]"))
     Holdfast(replace(kafka.lab, site=str(inventory)))("deploy")

@@ -71,7 +71,7 @@ def test_a_dead_member_is_replaced(kafka: Kafka, tmp_path: Path) -> None:
             four("deploy", "kafka", "--limit", "!spare-b1")
             four("remove", "spare-b1", "--service", "kafka", "--yes")
         assert kafka.replicas("orders") == [set(MEMBERS)] * PARTITIONS
-        kafka.holdfast("verify", "kafka")
+        kafka.holdfast("verify", "kafka", "--limit", "!spare-b1")
     finally:
         kafka.lab.start("spare-b1")
 
