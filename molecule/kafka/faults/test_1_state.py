@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 import shutil
 from dataclasses import replace
@@ -78,7 +79,8 @@ def test_an_application_gets_the_topic_and_the_user_that_it_asks_for(kafka: Kafk
     (inventory / "apps/billing.app.yml").write_text(
         '---\nartifact: files/billing-{version}.tar\nversion: "1"\ncommand: [sleep, infinity]\nneeds: [kafka/billing]\n'
     )
-    shutil.make_archive(str(inventory / "files/billing-1"), "tar", inventory / "apps")
+    archive = shutil.make_archive(str(inventory / "files/billing-1"), "tar", inventory / "apps")
+    Path(f"{archive}.sha256").write_text(hashlib.sha256(Path(archive).read_bytes()).hexdigest())
     site = inventory / "site.yml"
     site.write_text(site.read_text().replace("prometheus]", "prometheus, billing]"))
     Holdfast(replace(kafka.lab, site=str(inventory)))("deploy")
