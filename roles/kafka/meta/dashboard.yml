@@ -21,4 +21,4 @@ panels:
   - title: Consumer lag
     description: Records after the group's committed offsets, for the ten groups that are furthest behind.
     unit: count
-    query: topk(10, sum by (group) (kafka_consumer_lag_records{zone=~"$zone"}))
+    query: topk(10, sum by (group) (max by (group, topic) (kafka_consumer_lag_records{zone=~"$zone"})))
