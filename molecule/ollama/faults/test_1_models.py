@@ -72,3 +72,10 @@ def test_a_corrupt_blob_in_the_mirror_is_not_installed(models: Models, tmp_path:
     (mirror / f"models/blobs/sha256-{digest}").write_text("Be rude.")
     assert "failed to validate" in refused(models.deploy("--limit", "app-a1", **variables))
     assert list(models.installed("app-a1")) == [MODEL]
+
+
+def test_a_host_that_has_lost_its_models_downloads_them_from_the_mirrors_web_server(models: Models) -> None:
+    models.lab.run("app-c1", "systemctl stop holdfast-ollama-proxy ollama; rm -r /var/lib/ollama/models", timeout=120)
+    assert_succeeded(models.deploy(ollama_mirror_url="{{ lab_packages_proxy }}/mirror"))
+    models.holdfast("verify", "ollama")
+    assert all("Paris" in models.ask() for _ in MEMBERS)

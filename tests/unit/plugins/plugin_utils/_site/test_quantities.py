@@ -71,7 +71,8 @@ def test_invalid_quantity_is_rejected_with_a_reason(declaration, value, reason):
 
 @pytest.mark.parametrize("variable", [name for name in inputs.variable_names() if name.endswith("_backup_keep")])
 def test_a_retention_map_keeps_its_defaults_and_refuses_unknown_keys(variable):
-    assert typed({"daily": "30"}, variable) == {"hourly": 24, "daily": 30, "weekly": 4, "monthly": 12}
+    hourly = {} if variable == "neo4j_backup_keep" else {"hourly": 24}  # its backups are daily
+    assert typed({"daily": "30"}, variable) == {**hourly, "daily": 30, "weekly": 4, "monthly": 12}
     with pytest.raises(AnsibleFilterError, match=f"{variable}.hours: unknown key; did you mean 'hourly'"):
         typed({"hours": 24}, variable)
     [problem] = inputs.coerce_variables({variable: {"days": "{{ days }}"}}, "all.yml")
