@@ -12,7 +12,7 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
-  kafka: {minutes: 20, command: mvn}
+  kafka: {minutes: 28, command: mvn}
   kafka_standby: {minutes: 12, command: mvn}
   kafka_upgrade: {minutes: 4, command: mvn}
   keycloak: {minutes: 31, command: mvn}
@@ -43,7 +43,7 @@ scenarios:
   neo4j: {minutes: 10, command: mvn}
   nginx: {minutes: 8}
   object_store: {minutes: 17, mirror: [seaweedfs]}
-  ollama: {minutes: 8, command: micromamba}
+  ollama: {minutes: 5, command: micromamba}
   openbao: {vendor: openbao}
   operations: {minutes: 11, mirror: *full}
   operations_maintenance: {minutes: 16, mirror: *full}
