@@ -122,7 +122,13 @@ def test_transactions_at_the_end_of_a_partition_do_not_look_like_lag(east: Kafka
 
 
 def test_a_planned_failover_loses_no_record(east: Kafka, west: Kafka) -> None:
-    east.commit("shop-orders", 150)
+    def committed() -> bool:
+        with suppress(KafkaException):  # the cluster's first group finds no coordinator yet
+            east.commit("shop-orders", 150)
+            return True
+        return False
+
+    eventually(committed, 60, "the group has an offset", pause=1)
     with ThreadPoolExecutor() as pool:
         started, failover = time.monotonic(), pool.submit(fail_over, west, "--planned")
         numbers = (number for number, _ in enumerate(iter(lambda: bool(wait([failover], 0.02).done), True)))
