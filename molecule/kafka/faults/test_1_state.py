@@ -86,7 +86,7 @@ def test_an_application_gets_the_topic_and_the_user_that_it_asks_for(kafka: Kafk
     Holdfast(replace(kafka.lab, site=str(inventory)))("deploy")
     command = "runuser -u app-billing -- cat /proc/$(systemctl show -P MainPID app-billing)/environ"
     variables = dict(re.findall(r"KAFKA_(\w+)=([^\0]*)", kafka.lab.run("app-c1", command)))
-    kafka.lab.run("app-c1", "systemctl disable --now app-billing")
+    kafka.lab.run("app-c1", "systemctl disable --now app-billing; rm -r /etc/holdfast/pki/billing")
     credential = variables["USERNAME"], variables["PASSWORD"]
     assert (variables["TOPIC"], variables["PORT"]) == ("billing", "9092")
     assert (kafka.error("billing", credential), kafka.error("orders", credential)) == ("", "TOPIC_AUTHORIZATION_FAILED")

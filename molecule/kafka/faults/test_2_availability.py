@@ -20,14 +20,15 @@ def test_writes_resume_without_the_active_controllers_zone(kafka: Kafka, fault: 
     settings = kafka.settings()
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(kafka, "settings", lambda: settings)  # their host may be in the zone
-        try:
-            with kafka.writing(f"zone {fault}") as ledger:
+        # The records are read after the zone is back. The tests can reach a partitioned broker, whose log ends early.
+        with kafka.writing(f"zone {fault}") as ledger:
+            try:
                 lab.zone_kill(zone) if fault == "kill" else lab.zone_cut(zone, "both")
                 lost = time.monotonic()
                 eventually(lambda: ledger.all_since(lost + 3), 120, "all partitions take records again")
-        finally:
-            lab.zone_heal(zone)
-    kafka.holdfast.await_healthy(180)
+            finally:
+                lab.zone_heal(zone)
+            kafka.holdfast.await_healthy(180)
 
 
 def test_a_rolling_restart_loses_no_record(kafka: Kafka) -> None:
