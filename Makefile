@@ -185,8 +185,8 @@ secrets-import: venv ## import existing values from FILE=old.yml; stored values 
 secrets-move: venv ## copy all secrets TO=kv or TO=files and verify them; secrets_backend selects the backend in use
 	@$(holdfast) secrets move $(call quoted,$(TO)) -- $(ARGS)
 
-rotate: venv ## rotate SECRET=postgresql/app_rw, all that are DUE=1, or all that LOST=data-b1 holds, without downtime; resumes if interrupted
-	@$(holdfast) rotate $(call word_of,$(SECRET)) $(call option,lost,$(LOST)) $(if $(DUE),--due) -- $(ARGS)
+rotate: venv ## rotate SECRET=postgresql/app_rw, all that are DUE=1, all that LOST=data-b1 holds, or ALL=1, without downtime; resumes if interrupted
+	@$(holdfast) rotate $(call word_of,$(SECRET)) $(call option,lost,$(LOST)) $(if $(DUE),--due) $(if $(ALL),--all) -- $(ARGS)
 
 rotate-abort: venv ## roll back the rotation of SECRET=postgresql/app_rw
 	@$(holdfast) rotate $(call word_of,$(SECRET)) --abort -- $(ARGS)

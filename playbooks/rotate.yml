@@ -2,6 +2,7 @@
 # Rotates secrets without downtime, and resumes an interrupted rotation.
 #   rotate_secret: one or more secrets (postgresql/orders,postgresql/reporting)    rotate_due=true: all secrets that are due
 #   rotate_lost: a host that may be compromised; rotates all secrets that it has
+#   rotate_all=true: every secret and the CA
 #   rotate_abort=true: roll back to the old values
 - name: Start the rotation
   hosts: all
@@ -13,8 +14,10 @@
   tasks:
     - name: Check that a secret is selected
       ansible.builtin.assert:
-        that: (rotate_secret | default('') ~ rotate_lost | default('')) | length > 0 or rotate_due | default(false) | bool
-        fail_msg: "rotate_secret: specify a secret such as postgresql/orders, or set rotate_due=true, or rotate_lost=HOST; `holdfast secrets` lists the secrets"
+        that: (rotate_secret | default('') ~ rotate_lost | default('')) | length > 0 or rotate_due | default(false) | bool or rotate_all | default(false) | bool
+        fail_msg: >-
+          rotate_secret: specify a secret such as postgresql/orders, or set rotate_due=true, rotate_all=true or rotate_lost=HOST;
+          `holdfast secrets` lists the secrets
         quiet: true
       run_once: true
 
@@ -36,6 +39,7 @@
         state: "{{ rotate_abort | default(false) | bool | ternary('aborted', 'started') }}"
         secrets: "{{ (rotate_secret | default('')).split(',') | select | list }}"
         lost: "{{ rotate_lost | default('') }}"
+        all: "{{ rotate_all | default(false) | bool }}"
         due: "{{ rotate_due | default(false) | bool }}"
         take_over: "{{ rotate_take_over | default(false) | bool }}"
       run_once: true

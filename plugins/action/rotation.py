@@ -20,7 +20,7 @@ from ..plugin_utils._runs.columns import aligned
 from ..plugin_utils._secrets import rotation as secrets_rotation
 from ..plugin_utils._secrets.action import SecretsAction
 from ..plugin_utils._secrets.affected import affected_services, excluded_clusters
-from ..plugin_utils._secrets.exposed_secrets import exposed_paths
+from ..plugin_utils._secrets.exposed_secrets import all_paths, exposed_paths
 from ..plugin_utils._secrets.model import Policy, Secret, SecretsError, generate, split_path, stamp, update
 from ..plugin_utils._services import catalogue, provided
 from ..plugin_utils._site.inventory import Inventory
@@ -51,8 +51,14 @@ class ActionModule(SecretsAction):
         stored = self.all_secrets()
         if arguments["state"] == "fenced":
             return self._fence(arguments["owner"], stored, arguments["take_over"])
-        if arguments["lost"]:
-            arguments["secrets"] = self._exposed_to(arguments["lost"], stored)
+        if host := arguments["lost"]:
+            arguments["secrets"] += self._rotatable(
+                self._exposed_to(host, stored), stored, f"{host} also had access to"
+            )
+        if arguments["all"] and arguments["state"] == "aborted":
+            arguments["secrets"] += [path for path, secret in stored.items() if secret.journal]
+        elif arguments["all"]:
+            arguments["secrets"] += self._rotatable(all_paths(stored), stored, "the site also has")
         return self._apply_state(stored, arguments)
 
     def _require_all_hosts(self, phase: str) -> None:
@@ -76,7 +82,7 @@ class ActionModule(SecretsAction):
             )
 
     def _exposed_to(self, host: str, held: Mapping[str, Secret]) -> list[str]:
-        """Return the secrets exposed to a host, except those that must be changed manually. Raises SecretsError."""
+        """Return the secrets exposed to a host. Raises SecretsError."""
         if host not in self.variables["hostvars"]:
             raise SecretsError(f"{host}: is not in this inventory, which is needed to determine the secrets it had")
         lost = self.variables["hostvars"][host]
@@ -87,19 +93,22 @@ class ActionModule(SecretsAction):
             used += lost.get(delivery.variable) or []
         for readers, entries in provided.deliveries(known, inventory):
             used += entries if readers in lost["group_names"] else []
-        exposed = exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
+        return exposed_paths(services, [str(entry["secret"]) for entry in used if entry.get("secret")], held)
+
+    def _rotatable(self, paths: Iterable[str], held: Mapping[str, Secret], warning: str) -> list[str]:
+        """Return the paths that a rotation can replace. warning: introduces the list of the others."""
         # A service replaces the keys that it issued when its other secrets are rotated.
         issued = {path for path, secret in held.items() if secret.policy and secret.policy.kind == "issued"}
-        exposed = [path for path in exposed if path not in issued]
+        own = [path for path in paths if path not in issued]
         served = _managed_secrets()
         manual = [
             path
-            for path in exposed
+            for path in own
             if path in held and secrets_rotation.why_not_rotatable(held[path], served=path in served)
         ]
         if manual:
-            self._display.warning(f"{host} also had access to {', '.join(manual)}, which you must change manually")
-        return [path for path in exposed if path not in manual]
+            self._display.warning(f"{warning} {', '.join(manual)}, which you must change manually")
+        return [path for path in own if path not in manual]
 
     def _apply_state(self, held: Mapping[str, Secret], arguments: Mapping[str, Any]) -> dict[str, Any]:
         holders = {secret.journal.controller for secret in held.values() if secret.journal}
@@ -111,9 +120,7 @@ class ActionModule(SecretsAction):
             return {"changed": False, "rotations": report, "table": _table(report, run.now)}
         named = [part for path in arguments["secrets"] for part in site_ca.expand_path(held, path)]
         if state in ("started", "aborted"):
-            selected = secrets_rotation.select_secrets(
-                held, named, run.now, _managed_secrets(), only_due=arguments["due"]
-            )
+            selected = secrets_rotation.select_secrets(held, named, run.now, _managed_secrets(), due=arguments["due"])
             if self.variables.get("ansible_limit"):
                 self._require_clusters(selected)
         else:

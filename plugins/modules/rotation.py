@@ -46,13 +46,19 @@ options:
     default: []
   lost:
     description:
-      - For V(started), instead of O(secrets). An inventory host that may be compromised. Rotates every secret that the
+      - For V(started). An inventory host that may be compromised. Also selects every secret that the
         host had access to, and the CA, because the host's certificate stays valid until then.
     type: str
     default: ""
+  all:
+    description:
+      - For V(started), select every secret that can be rotated, and the CA. A warning lists the other secrets.
+      - For V(aborted), select every rotation in progress.
+    type: bool
+    default: false
   due:
     description:
-      - Instead of O(secrets), select all secrets whose lifetime has passed or whose rotation is in progress.
+      - Also select all secrets whose lifetime has passed or whose rotation is in progress.
       - For V(entered), whether to also renew certificates that are due.
     type: bool
     default: false
@@ -173,6 +179,7 @@ ARGUMENTS = {
     },
     "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
     "lost": {"type": "str", "default": ""},
+    "all": {"type": "bool", "default": False},
     "due": {"type": "bool", "default": False},
     "phase": {
         "type": "str",

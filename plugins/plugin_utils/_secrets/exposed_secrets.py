@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Determine which of the site's secrets a compromised host exposes. No I/O."""
+"""Determine which of the site's secrets a compromised host or controller exposes. No I/O."""
 
 from __future__ import annotations
 
@@ -26,3 +26,8 @@ def exposed_paths(services: Iterable[Service], credentials: Iterable[str], held:
     exposed = {path for path in held if split_path(path)[0] in placed}
     exposed |= {path for service in placed.values() for path in service.reads if path in held}
     return [_CA, *sorted(exposed | set(credentials))]
+
+
+def all_paths(held: Collection[str]) -> list[str]:
+    """Return the paths of all of the site's secrets, with one path for all parts of the CA."""
+    return sorted({_CA if split_path(path)[0] == split_path(_CA)[0] else path for path in held})

@@ -269,17 +269,15 @@ def _user_name(user: str, slot: str, own: bool) -> str:
 
 
 def select_secrets(
-    held: Mapping[str, Secret], names: Iterable[str], now: datetime, served: Container[str], *, only_due: bool = False
+    held: Mapping[str, Secret], names: Iterable[str], now: datetime, served: Container[str], *, due: bool = False
 ) -> dict[str, Secret]:
-    """Select the secrets to rotate, by path: either the named ones or all that are due.
+    """Select the secrets to rotate, by path: the named ones, and with `due` also all that are due.
 
     served: the secrets that a Holdfast service applies. If a named secret cannot be rotated, this raises SecretsError
     that lists those that can.
     """
     rotatable = {path: secret for path, secret in held.items() if not why_not_rotatable(secret, served=path in served)}
-    if only_due:
-        return {path: secret for path, secret in rotatable.items() if is_due(secret, now)}
-    requested = list(dict.fromkeys(names))
+    requested = [*names, *(path for path, secret in rotatable.items() if due and is_due(secret, now))]
     for path in requested:
         if path not in rotatable:
             reason = (

@@ -65,8 +65,9 @@ def move(options: Options, backend: str, replace: bool, remove: bool) -> None:
 @click.argument("secret", required=False)
 @click.option("--due", is_flag=True, help="All secrets that are due.")
 @click.option("--lost", metavar="HOST", help="All secrets that this compromised host knows.")
+@click.option("--all", "everything", is_flag=True, help="Every secret and the CA.")
 @click.option("--abort", is_flag=True, help="Roll an unfinished rotation back.")
-def rotate(options: Options, secret: str | None, due: bool, lost: str | None, abort: bool) -> None:
+def rotate(options: Options, secret: str | None, *, due: bool, lost: str | None, everything: bool, abort: bool) -> None:
     """Rotate secrets without downtime.
 
     An interrupted rotation continues where it stopped. `holdfast secrets` shows its state.
@@ -74,13 +75,15 @@ def rotate(options: Options, secret: str | None, due: bool, lost: str | None, ab
     chosen = " and ".join(
         filter(None, (secret, "all secrets that are due" if due else "", lost and f"all secrets of {lost}"))
     )
+    if everything:
+        chosen = "all secrets and the CA"
     if not chosen and not options.raw:
-        raise click.UsageError("Name a SECRET, or pass --due or --lost. `holdfast secrets` lists the names.")
+        raise click.UsageError("Name a SECRET, or pass --due, --lost or --all. `holdfast secrets` lists the names.")
     effect = f"Rotate {chosen}. At the end the old values stop working."
     if abort:
         effect = f"Abort the rotation of {chosen}, and go back to the old values."
     variables: dict[str, Value] = {"rotate_secret": secret, "rotate_due": due, "rotate_lost": lost}
-    perform(options, Operation("rotate", variables | {"rotate_abort": abort}, [effect]))
+    perform(options, Operation("rotate", variables | {"rotate_all": everything, "rotate_abort": abort}, [effect]))
 
 
 @click.command(cls=SiteCommand, epilog="holdfast kubeconfig anna --group developers --for 8h")

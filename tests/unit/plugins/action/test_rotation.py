@@ -189,6 +189,21 @@ def test_secrets_of_a_lost_host_are_rotated_or_reported_as_manual(site: Site) ->
     assert "db2: is not in this inventory" in site.run({"state": "started", "lost": "db2"})[1]
 
 
+def test_all_secrets_are_rotated_or_reported_as_manual_and_can_be_aborted(site: Site) -> None:
+    with site.store.transaction("pki") as stored:
+        fill_authority(stored, "north", datetime.now(UTC))
+    results, output = site.run({"state": "started", "all": True}, {"state": "aborted", "all": True})
+    expected = [f"pki/{n}_{p}" for n in ("intermediate", "root") for p in ("certificate", "key")] + ["shop/app"]
+    for result, back in zip(results, (False, True), strict=True):
+        assert {line["secret"]: line["back"] for line in result["result"]["rotations"]} == dict.fromkeys(expected, back)
+    assert "the site also has shop/salt, which you must change manually" in " ".join(output.split())
+
+
+def test_a_named_secret_is_rotated_with_those_that_are_due(site: Site) -> None:
+    results, output = site.run(BEGIN | {"due": True})
+    assert [line["secret"] for line in results[0]["result"]["rotations"]] == ["shop/app"], output
+
+
 @pytest.mark.parametrize(("group", "exposed"), [("kubernetes_node", True), ("others", False)])
 def test_a_lost_node_exposes_the_credentials_of_all_namespaces(site: Site, group: str, exposed: bool) -> None:
     with site.store.transaction("pki") as stored:

@@ -226,7 +226,7 @@ SERVED = {"a/one"}
 
 
 def test_selection_returns_due_or_named_secrets_and_rejects_others() -> None:
-    assert list(select_secrets(SECRETS, [], NOW, SERVED, only_due=True)) == ["a/old"]
+    assert list(select_secrets(SECRETS, [], NOW, SERVED, due=True)) == ["a/old"]
     assert list(select_secrets(SECRETS, ["a/fresh", "a/old", "a/fresh"], NOW, SERVED)) == ["a/fresh", "a/old"]
     with pytest.raises(
         SecretsError, match=r"a/nothing: is not a secret of this site; .* rotated: a/fresh, a/old, a/one"
