@@ -53,6 +53,7 @@ build_ignore:
   - inventories/kubernetes_apps
   - inventories/lab
   - inventories/north
+  - inventories/platform
   - inventories/shared_hosts
   - inventories/south
   - molecule

@@ -16,7 +16,7 @@ import time
 from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
@@ -28,9 +28,8 @@ from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast
 from tests.runs import assert_succeeded
 
-NAME = "shop.applications.internal"
 HOSTS = ["app-a1", "app-b1", "app-c1"]
-RATE, CLIENTS = 200, 20
+CLIENTS = 20
 CACHES = shutil.ignore_patterns("__pycache__", "node_modules")
 
 
@@ -46,6 +45,10 @@ class Load:
     def versions(self) -> Counter[str]:
         return Counter(body["version"] for _, body in self.responses)
 
+    def orders(self) -> set[str]:
+        """Return the numbers of the acknowledged orders."""
+        return {str(body["id"]) for _, body in self.responses if "id" in body}
+
     def times(self, version: str) -> list[float]:
         """Return when a version responded, in seconds from the start."""
         return sorted(when - self.started for when, body in self.responses if body["version"] == version)
@@ -59,13 +62,26 @@ class Shop:
     def __init__(self, lab: RunningLab) -> None:
         self.lab, self.holdfast = lab, Holdfast(lab)
         self.dist = lab.inventory / "files/dist"
-        self.tls = ssl.create_default_context(cadata=lab.run("edge-c1", "cat /etc/holdfast/ca.crt"))
+        self.name, self.edges = f"shop.{lab.site}.internal", lab.group("nginx")
+        self.trust_the_site()
+
+    def trust_the_site(self) -> None:
+        """Let new connections trust the site's current roots, and no other."""
+        self.tls = ssl.create_default_context(cadata=self.lab.run(self.edges[0], "cat /etc/holdfast/ca.crt"))
+
+    def connect(self) -> ssl.SSLSocket:
+        """Connect to the first edge host that responds, as a browser does."""
+        *first, last = ((self.lab.address(edge), 443) for edge in self.edges)
+        for address in first:
+            with suppress(OSError):
+                return self.tls.wrap_socket(socket.create_connection(address, 3), server_hostname=self.name)
+        return self.tls.wrap_socket(socket.create_connection(last, 15), server_hostname=self.name)
 
     def send(self, connection: http.client.HTTPConnection, method: str, path: str, **headers: str) -> bytes:
         """Send a request through the edge, without a retry. Raises OSError unless it succeeds."""
         if connection.sock is None:
-            plain = socket.create_connection((self.lab.address("edge-c1"), 443), 15)
-            connection.sock = self.tls.wrap_socket(plain, server_hostname=NAME)
+            connection.sock = self.connect()
+            connection.sock.settimeout(15)
         connection.request(method, path, headers={name.replace("_", "-"): one for name, one in headers.items()})
         response = connection.getresponse()
         body = response.read()
@@ -74,7 +90,7 @@ class Shop:
         return body
 
     def request(self, path: str, method: str = "GET", **headers: str) -> bytes:
-        with closing(http.client.HTTPConnection(NAME)) as connection:
+        with closing(http.client.HTTPConnection(self.name)) as connection:
             return self.send(connection, method, path, **headers)
 
     def versions(self, **headers: str) -> set[str]:
@@ -82,15 +98,16 @@ class Shop:
         return {json.loads(self.request("/api/products", **headers))["version"] for _ in range(9)}
 
     @contextmanager
-    def load(self, title: str) -> Iterator[Load]:
-        """Send POST requests, which no proxy repeats. One in a hundred stores an order."""
+    def load(self, title: str, rate: int = 200, per_order: int = 100) -> Iterator[Load]:
+        """Send `rate` POST requests a second, which no proxy repeats. One in `per_order` stores an order."""
         load, done, numbers = Load(), threading.Event(), count()
 
         def client() -> None:
-            with closing(http.client.HTTPConnection(NAME)) as connection:
-                while not done.wait(load.started + (number := next(numbers)) / RATE - time.monotonic()):
+            with closing(http.client.HTTPConnection(self.name)) as connection:
+                while not done.wait(load.started + (number := next(numbers)) / rate - time.monotonic()):
                     try:
-                        body = self.send(connection, "POST", f"/api/{'quotes' if number % 100 else 'orders'}/Rope")
+                        kind = "quotes" if number % per_order else "orders"
+                        body = self.send(connection, "POST", f"/api/{kind}/Rope")
                         load.responses.append((time.monotonic(), json.loads(body)))
                     except (OSError, http.client.HTTPException) as error:
                         load.failures.append((time.monotonic(), str(error)))

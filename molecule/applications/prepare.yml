@@ -9,6 +9,6 @@
   tasks:
     - name: Build the first version
       ansible.builtin.command:
-        argv: [examples/shop/build.sh, 1.0.0, inventories/applications/files/dist]
+        argv: [examples/shop/build.sh, 1.0.0, "inventories/{{ lookup('env', 'HOLDFAST_SITE') }}/files/dist"]
         chdir: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
       changed_when: true

@@ -36,6 +36,7 @@ class RunningLab:
     lab: Lab
     site: str
     containers: Mapping[str, Container] = field(repr=False)
+    timeout: float = 1800  # of a command, in seconds
 
     @property
     def name(self) -> str:
@@ -143,7 +144,7 @@ class RunningLab:
             capture_output=True,
             text=True,
             check=False,
-            timeout=1800,
+            timeout=self.timeout,
         )
 
     def play_and_kill(self, playbook: Path, *options: str, when: str | Callable[[str], bool], after: float = 0) -> str:

@@ -139,9 +139,8 @@ def test_a_rotation_fails_no_request(shop: Shop) -> None:
         time.sleep(3)  # with the old passwords revoked
     assert load.failures == []
     shop.lab.run("app-a1", "timeout 20 systemctl start app-shop_cleanup-claim.service")
-    stored = {str(body["id"]) for _, body in load.responses if "id" in body}
-    assert stored
-    assert stored <= set(shop.sql("SELECT id FROM orders"))
+    assert load.orders()
+    assert load.orders() <= set(shop.sql("SELECT id FROM orders"))
     eventually(lambda: not shop.sql("SELECT id FROM orders WHERE shipped_by IS NULL"), 30, "the worker has shipped all")
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from molecule.applications.conftest import HOSTS, NAME, Shop
+from molecule.applications.conftest import HOSTS, Shop
 from tests import logins
 from tests.lab.running import ROOT
 from tests.waiting import eventually
@@ -25,9 +25,9 @@ def test_an_order_through_the_edge_is_stored_and_shipped_by_the_worker(shop: Sho
 
 
 def test_a_customer_orders_in_a_browser(shop: Shop) -> None:
-    with logins.interactive({NAME: shop.lab.address("edge-c1")}) as browser:
+    with logins.interactive({shop.name: shop.lab.address("edge-c1")}) as browser:
         page = browser.new_page(ignore_https_errors=True)
-        page.goto(f"https://{NAME}/any/page")
+        page.goto(f"https://{shop.name}/any/page")
         page.get_by_role("button", name="Order Shackle").click()
         page.get_by_role("status").get_by_text("was request").wait_for()
         assert page.locator("#orders").get_by_text("Shackle").is_visible()

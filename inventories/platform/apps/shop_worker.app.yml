@@ -1,0 +1,1 @@
+../../applications/apps/shop_worker.app.yml

@@ -1,0 +1,1 @@
+../../../monitoring/group_vars/all/secrets.yml

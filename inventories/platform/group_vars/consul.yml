@@ -1,0 +1,1 @@
+../../applications/group_vars/consul.yml

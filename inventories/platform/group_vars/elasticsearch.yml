@@ -1,0 +1,1 @@
+../../elasticsearch/group_vars/elasticsearch.yml

@@ -1,0 +1,1 @@
+../../full/group_vars/prometheus.yml
