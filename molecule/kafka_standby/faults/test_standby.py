@@ -132,11 +132,14 @@ def test_a_planned_failover_loses_no_record(east: Kafka, west: Kafka) -> None:
     with ThreadPoolExecutor() as pool:
         started, failover = time.monotonic(), pool.submit(fail_over, west, "--planned")
         numbers = (number for number, _ in enumerate(iter(lambda: bool(wait([failover], 0.02).done), True)))
-        acknowledged = write(east.settings(), "planned", numbers)
+        # This producer's retries could store a record twice, which would look like MirrorMaker's fault.
+        acknowledged = write(east.settings() | {"retries": 0}, "planned", numbers)
     assert "deploy east to make it the standby" in failover.result()
     print(f"planned failover: {time.monotonic() - started:.0f} s, {len(acknowledged)} acknowledged")
     assert acknowledged
-    assert stored(west, "planned") == acknowledged
+    copied = stored(west, "planned")
+    assert set(acknowledged) - set(copied) == set()
+    assert len(copied) == len(set(copied))
     assert west.stored("first") == {index: list(range(index, 600, PARTITIONS)) for index in range(PARTITIONS)}
     assert set(stored(west, "second")) == set(range(600))
     assert stored(west, "transaction") == [0]
