@@ -1,5 +1,5 @@
 ---
-# A test site with every service: the same hosts as `lab`, running more services. See docs/site.md.
+# A larger test site: the same hosts as `lab`, running more services. See docs/site.md.
 plugin: holdfast.platform.site
 name: lab
 domain: lab.internal

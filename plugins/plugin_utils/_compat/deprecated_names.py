@@ -105,15 +105,11 @@ DRAIN_UNUSED = ("cluster", "nodes", "replicas", "sentinels", "topology", "zones"
 
 #: The variable that preceded `site_confirm_data_loss`.
 DATA_LOSS_VARIABLE = "site_give_up"
-#: Built-in services whose names were free in a release. A site's own service with such a name replaces ours.
-REPLACEABLE_SERVICES = (
-    "keycloak",
-    "kubernetes_apps",
-    "kubernetes_gateway",
-    "oauth2_proxy",
-    "registry",
-    "vault",
-    "velero",
+#: The services of release ff3bdb2. Every later name was free in a release, so a site's own service replaces ours.
+RESERVED_SERVICES = frozenset(
+    """alertmanager backup_store base blackbox_exporter collector consul consul_agent consul_names credentials
+    elasticsearch etcd grafana jaeger keepalived kong kong_database kubernetes kubernetes_content kubernetes_node
+    kubernetes_worker logs loki nginx node_exporter postgresql prometheus rabbitmq redis""".split()
 )
 DESCRIPTOR_KEYS = {"verbs": "operations", "programs": "binaries"}
 LOCK_KEYS = {"artifacts.*.build.programs": "binaries", "artifacts.*.images.*.programs": "binaries"}

@@ -25,7 +25,8 @@ from typing import Any
 from ansible import constants
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
-from .._compat.deprecated_names import DESCRIPTOR_KEYS, REPLACEABLE_SERVICES
+from .._compat import replaced_services
+from .._compat.deprecated_names import DESCRIPTOR_KEYS, RESERVED_SERVICES
 from .._compat.keys import rename_keys
 from .._site.duration import parse_duration
 from .._site.problems import InvalidError, Problem, nearest, read, schema_problems
@@ -560,7 +561,7 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
     for role, name in sorted(named.items(), key=lambda item: item[1]):
         path, collection = role / "meta/service.yml", _collection(role.parent)
         file = "/".join(path.parts[-4:]) if collection == COLLECTION else str(path)
-        if name in descriptors and not (name in REPLACEABLE_SERVICES and descriptors[name].directory.parent == ROLES):
+        if name in descriptors and (name in RESERVED_SERVICES or descriptors[name].directory.parent != ROLES):
             problems.append(
                 Problem(file, "", name, f"the service is also defined in {descriptors[name].file}", "keep only one")
             )
@@ -570,6 +571,11 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
             descriptors[name] = _Descriptor(rename_keys(read(path, file), DESCRIPTOR_KEYS), file, role_name, role)
         except InvalidError as error:
             problems += error.problems
+    built_in = {role.name for role in roles if role.parent == ROLES}
+    if replaced := {name for name, one in descriptors.items() if name in built_in and one.directory.parent != ROLES}:
+        for name in descriptors.keys() & built_in - replaced:
+            document = replaced_services.without(descriptors[name].document, replaced)
+            descriptors[name] = replace(descriptors[name], document=document)
     declared = {path.resolve(): name for root in roots for name, path in applications.files(root).items()}
     for path, name in declared.items():
         try:

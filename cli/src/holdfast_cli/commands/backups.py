@@ -29,7 +29,10 @@ backup = Group(
 @backup.command(epilog="holdfast backup postgresql")
 @parsing.optional_service
 def create(options: Options, service: str | None) -> None:
-    """Back up one service, or all (the default command)."""
+    """Back up one service, or all (the default command).
+
+    Neo4j stops during its backup.
+    """
     perform(options, Operation("backup", {"site_service": service}))
 
 

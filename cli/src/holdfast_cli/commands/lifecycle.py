@@ -54,7 +54,10 @@ def upgrade(options: Options, service: str, to: int | None, preflight: bool, rol
         raise click.UsageError("Use only one of --to and --rollback.")
     if preflight and not to:
         raise click.UsageError("--preflight needs --to.")
-    effect = f"Upgrade the packages of {service} and restart its members one at a time. Clients may have to reconnect."
+    effect = (
+        f"Upgrade {service} and restart its members one at a time. "
+        "Clients may have to reconnect, and a service with a single member is down meanwhile."
+    )
     if preflight:
         effect = f"Install the packages of PostgreSQL {to} and check the upgrade. No member is stopped."
     elif to:

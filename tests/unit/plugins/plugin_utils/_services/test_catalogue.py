@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.holdfast.platform.plugins.plugin_utils._compat.deprecated_names import RESERVED_SERVICES
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services import catalogue as services_catalogue
 from ansible_collections.holdfast.platform.plugins.plugin_utils._services.catalogue import (
     Backup,
@@ -455,9 +456,25 @@ def test_service_defined_in_two_roots_is_rejected(tmp_path: Path) -> None:
         services_catalogue.load([tmp_path / "one", tmp_path / "two"])
 
 
-def test_own_service_replaces_a_later_built_in_one_with_its_name(describe: Describe) -> None:
-    own = describe({"vault": BASE})
-    assert services_catalogue.load([services_catalogue.ROLES, own]).service("vault").directory == own / "vault"
+@pytest.mark.parametrize(
+    "name", sorted({path.parts[-3] for path in services_catalogue.ROLES.glob("*/meta/service.yml")} - RESERVED_SERVICES)
+)
+def test_own_service_replaces_a_later_built_in_one_with_its_name(describe: Describe, name: str) -> None:
+    own = describe({name: BASE})
+    assert services_catalogue.load([services_catalogue.ROLES, own]).service(name).directory == own / name
+
+
+def test_built_in_services_neither_wait_for_nor_admit_a_replacement(describe: Describe) -> None:
+    own = describe({name: BASE | {"after": ["kubernetes"]} for name in ("registry", "vault")})
+    kubernetes = services_catalogue.load([services_catalogue.ROLES, own]).service("kubernetes")
+    assert kubernetes.after == ("kubernetes_node",)
+    assert kubernetes.flows
+    assert "vault" not in repr(kubernetes.flows)
+
+
+def test_own_service_cannot_replace_a_released_one(describe: Describe) -> None:
+    with pytest.raises(CatalogueError, match="also defined in"):
+        services_catalogue.load([services_catalogue.ROLES, describe({"redis": BASE})])
 
 
 @pytest.mark.parametrize(
