@@ -27,8 +27,9 @@ def managed_services(root: Path = store.ROOT) -> list[str]:
     return sorted(path.name for path in root.iterdir() if path.is_dir() and store.Store(path.name, root).current())
 
 
-def hostname(file: Path = Path("/etc/hostname")) -> str:
+def hostname() -> str:
     """Return the host name, or an empty string if it would change at the next boot."""
+    file = Path("/etc/hostname")
     persistent = file.read_text(encoding="utf-8").strip() if file.is_file() else ""
     return persistent if persistent == platform.node() else ""
 

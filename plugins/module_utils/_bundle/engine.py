@@ -77,14 +77,14 @@ def run(
         raise Refused(f"{interrupted}; the next run of this bundle will clean up.") from interrupted
 
 
-def undo(rollback: Mapping[str, Any], root: Path = ROOT) -> None:
+def undo(rollback: Mapping[str, Any]) -> None:
     """Restore the generation that an apply replaced, and delete the one that it added. Effects stay pending.
 
     rollback: from the result of that apply. Raises Refused if the bundle has changed since, or OSError.
     """
-    store = Store(rollback["name"], root)
+    store = Store(rollback["name"], ROOT)
     request = {"op": "roll_back", "generation": rollback["generation"]}
-    with bundle_store.host_lock(root, store.name):
+    with bundle_store.host_lock(ROOT, store.name):
         undone = store.current_state()
         if undone["txid"] != rollback["txid"]:
             raise Refused(f"another run has changed bundle {store.name} since.")

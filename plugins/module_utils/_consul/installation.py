@@ -40,13 +40,13 @@ def binary_runs() -> bool:
     return True
 
 
-def anonymous_services(tokens: Path = TOKENS, data: Path = DATA) -> list[str]:
+def anonymous_services() -> list[str]:
     """Return the services that were registered without a token, as long as the agent still allows that.
 
     The agent stores each with the token that authorized it, which in this case is its default token.
     """
-    default = _json(tokens).get("acl", {}).get("tokens", {}).get("default")
-    stored = [_json(file) for file in data.glob("services/*") if file.is_file()]
+    default = _json(TOKENS).get("acl", {}).get("tokens", {}).get("default")
+    stored = [_json(file) for file in DATA.glob("services/*") if file.is_file()]
     return sorted({service["Service"]["Service"] for service in stored if default and service.get("Token") == default})
 
 

@@ -122,8 +122,9 @@ def _controllers() -> frozenset[str]:
     return frozenset(row[0] for row in rows if row[3] == "1")
 
 
-def _max_open_files(first: Path = Path("/proc/1")) -> int:
+def _max_open_files() -> int:
     """Return the open file limit for a service: the kernel's, or that of PID 1 if it is lower and cannot be raised."""
+    first = Path("/proc/1")
     maximum = int(Path("/proc/sys/fs/nr_open").read_text(encoding="ascii"))
     (capabilities,) = re.findall(r"^CapEff:\s+(\w+)", (first / "status").read_text(encoding="utf-8"), re.MULTILINE)
     if int(capabilities, 16) >> _SYS_RESOURCE & 1:
@@ -132,8 +133,9 @@ def _max_open_files(first: Path = Path("/proc/1")) -> int:
     return maximum if hard == "unlimited" else min(maximum, int(hard))
 
 
-def _max_map_count(setting: Path = Path("/proc/sys/vm/max_map_count")) -> float:
+def _max_map_count() -> float:
     """Return the memory mapping limit per process, or infinity if it is writable. Packages raise it if they need to."""
+    setting = Path("/proc/sys/vm/max_map_count")
     try:
         with setting.open("r+", encoding="ascii"):
             return math.inf

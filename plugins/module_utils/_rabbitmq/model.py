@@ -195,8 +195,8 @@ class _Reader:
             raise Failed(f"{self.where}.{name}.{reserved[0]}: RabbitMQ reserves names that start with {BUILT_IN}")
         return items
 
-    def number(self, name: str, default: int = 0) -> int:
-        return int(self._convert(name, default, lambda value: int(_string(value)), "integer"))
+    def number(self, name: str) -> int:
+        return int(self._convert(name, 0, lambda value: int(_string(value)), "integer"))
 
     def boolean(self, name: str, *, default: bool) -> bool:
         return bool(self._convert(name, default, boolean, "boolean: use true or false"))

@@ -45,7 +45,7 @@ def _prefix_errors(member: Guarded) -> Iterator[None]:
         raise Failed(f"{member.service}: {error}") from error
 
 
-def wait_until_safe_to_stop(members: Sequence[Guarded], seconds: float, clock: Clock = REAL) -> None:
+def wait_until_safe_to_stop(members: Sequence[Guarded], seconds: float) -> None:
     """Wait until every cluster can tolerate losing its member. Takes no lock. Raises Failed with all reasons."""
 
     def reasons() -> list[str]:
@@ -54,7 +54,7 @@ def wait_until_safe_to_stop(members: Sequence[Guarded], seconds: float, clock: C
         }
         return [f"{service}: {'; '.join(why)}" for service, why in objections.items() if why]
 
-    if remaining := until(reasons, seconds, 2, clock):
+    if remaining := until(reasons, seconds, 2):
         raise Failed("\n".join(remaining))
 
 

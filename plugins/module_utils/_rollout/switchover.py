@@ -12,7 +12,7 @@ from typing import Protocol, runtime_checkable
 from .._cluster import guard
 from .._cluster.lock import Lock
 from .._host.run import Failed
-from .._host.wait import REAL, Clock, until
+from .._host.wait import until
 
 
 @runtime_checkable
@@ -53,16 +53,14 @@ def choose(state: guard.State, members: Sequence[str], target: str) -> tuple[str
     return leader, target or successor
 
 
-def perform(
-    adapter: guard.Adapter, lock: Lock, members: Sequence[str], target: str, clock: Clock = REAL
-) -> tuple[str, str]:
+def perform(adapter: guard.Adapter, lock: Lock, members: Sequence[str], target: str) -> tuple[str, str]:
     """Transfer leadership, and wait until the old leader is in sync. Return the old and the new leader.
 
     Raises Failed.
     """
     with lock:
         lock.announce()
-        if holder := until(lambda: str(lock.take() or ""), lock.wait_timeout, 1, clock):
+        if holder := until(lambda: str(lock.take() or ""), lock.wait_timeout, 1):
             raise Failed(f"another controller is active: {holder}")
         state = adapter.load()
         old, new = choose(state, members, target)
@@ -76,9 +74,9 @@ def perform(
             return [name for name in members if now.is_leader(name) and (name == old or not state.is_leader(name))]
 
         unchanged = f"{new} is not the leader {guard.SWITCHOVER_TIMEOUT} s after the request"
-        if until(lambda: unchanged if leaders() in ([], [old]) else "", guard.SWITCHOVER_TIMEOUT, 0.5, clock):
+        if until(lambda: unchanged if leaders() in ([], [old]) else "", guard.SWITCHOVER_TIMEOUT, 0.5):
             raise Failed(unchanged)
-        guard.wait_for_sync(adapter, old, state, guard.SWITCHOVER_TIMEOUT, clock)
+        guard.wait_for_sync(adapter, old, state, guard.SWITCHOVER_TIMEOUT)
         elected = ", ".join(leaders())
     if target and elected != target:
         raise Failed(f"the cluster elected {elected or 'no member'} instead of {target}")

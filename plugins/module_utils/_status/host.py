@@ -50,10 +50,10 @@ def backups(state: Path = Path("/var/lib/holdfast")) -> list[dict[str, Any]]:
     return attempts
 
 
-def offsite_synced(state: Path = Path("/var/lib/holdfast")) -> dict[str, float]:
+def offsite_synced() -> dict[str, float]:
     """Return when each service's continuous archive in the off-site bucket was last complete (epoch)."""
     synced: dict[str, float] = {}
-    for path in state.glob("*backup/metrics/offsite.prom"):
+    for path in Path("/var/lib/holdfast").glob("*backup/metrics/offsite.prom"):
         with suppress(OSError):
             synced |= {service: float(when) for service, when in _SYNCED.findall(path.read_text(encoding="utf-8"))}
     return synced

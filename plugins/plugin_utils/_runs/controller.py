@@ -20,7 +20,7 @@ def name() -> str:
     return f"{getpass.getuser()}@{socket.gethostname()}, process {parent.pid if parent else os.getpid()}"
 
 
-def has_exited(controller: str, proc: Path = Path("/proc")) -> bool:
+def has_exited(controller: str) -> bool:
     """Return whether a run is known to have exited: it ran on this machine, and its process no longer exists.
 
     A reused PID does not count as the run, because a run has `ansible` in its command line.
@@ -29,6 +29,6 @@ def has_exited(controller: str, proc: Path = Path("/proc")) -> bool:
     if match is None:
         return False
     try:
-        return b"ansible" not in (proc / match[1] / "cmdline").read_bytes()
+        return b"ansible" not in Path("/proc", match[1], "cmdline").read_bytes()
     except OSError:
         return True
