@@ -10,8 +10,6 @@ from pathlib import Path
 
 from tests.lab import downloads, machine
 
-ARCHIVE = "keycloak.tar.gz"
-
 
 def ensure(version: str = "") -> Path:
     """Return the archive of a version, by default the lock file's, and fetch it if necessary. Raises LabError."""

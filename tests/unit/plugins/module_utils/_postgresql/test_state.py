@@ -32,7 +32,6 @@ from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.sql 
 from ansible_collections.holdfast.platform.plugins.module_utils._postgresql.state import plan, validate
 
 ADMIN = ActualRole(Attributes(login=True, superuser=True))
-CONNECT = frozenset(("CONNECT",))
 
 
 def _acl(**roles: str) -> Mapping[str, frozenset[str]]:
