@@ -42,20 +42,10 @@ build_ignore:
   - "docs/*.rst"
   - inventories/*/evidence.jsonl*
   - inventories/*/secrets
-  - inventories/applications
-  - inventories/full
-  - inventories/kafka
-  - inventories/kafka_east
-  - inventories/kafka_west
-  - inventories/neo4j
-  - inventories/ollama
-  - inventories/kubernetes_addons
-  - inventories/kubernetes_apps
-  - inventories/lab
-  - inventories/north
-  - inventories/platform
-  - inventories/shared_hosts
-  - inventories/south
+  # Every inventory but `example` is a lab.
+  - inventories/[!e]*
+  - inventories/edge
+  - inventories/elasticsearch
   - molecule
   - pyproject.toml
   - tests

@@ -44,4 +44,5 @@ def test_a_wheel_from_the_sdist_has_the_collection(tmp_path):
     with zipfile.ZipFile(next(tmp_path.glob("*.whl"))) as wheel:
         names = {name.partition("ansible_collections/holdfast/platform/")[2] for name in wheel.namelist()}
     assert {"playbooks/site.yml", "artifacts.lock.yml", "meta/runtime.yml", "roles/etcd/meta/service.yml"} <= names
-    assert [name for name in names if name.startswith(("tests/", "cli/", "inventories/lab/", "."))] == []
+    assert [name for name in names if name.startswith(("tests/", "cli/", "."))] == []
+    assert {name.split("/")[1] for name in names if name.startswith("inventories/")} == {"example"}
