@@ -12,7 +12,7 @@ scenarios:
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
-  kafka: {minutes: 28, command: mvn}
+  kafka: {minutes: 29, command: mvn}
   kafka_standby: {minutes: 12, command: mvn}
   kafka_upgrade: {minutes: 4, command: mvn}
   keycloak: {minutes: 31, command: mvn}
