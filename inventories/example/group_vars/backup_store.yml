@@ -1,4 +1,4 @@
 ---
-# Sized for seven days of full backups every six hours and three months of weekly backups, compressed.
+# Per service, on each store. The space is preallocated, and a quota never shrinks.
 backup_store_quota: 50G
-backup_store_quotas: {postgresql: 4T}
+backup_store_quotas: {postgresql: 4T, neo4j: 200G}

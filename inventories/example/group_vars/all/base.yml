@@ -1,14 +1,10 @@
 ---
-# The controller's SSH user: one of the accounts below, or the account created when the host was installed.
+# The controller's SSH user. Create it, with sudo, when you install a host.
 ansible_user: deploy
 
-# The administrators of the hosts.
+# Add each account's public keys: [ssh-ed25519 AAAA... comment]. Without a key, nobody can log in to it.
 base_users:
-  anna:
-    keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIO9meizarpxCciGvdfHl2iAPtrQpV8Iq9aM/quoJl0+t anna@north.example.org]
-  ben:
-    keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIPIPyCH2Me8En0hvWInYt6MeCu/Ix9NLbMYJQgP9c3fS ben@north.example.org]
-    sudo: false
+  oncall: {keys: []}
+  auditor: {keys: [], sudo: false}
 
-# The site's own time servers, one in each zone's network.
-base_time_servers: [time-a.north.example.org, time-b.north.example.org, time-c.north.example.org]
+base_time_servers: [time-a.example.org, time-b.example.org, time-c.example.org]

@@ -1,0 +1,3 @@
+---
+consul_kv:
+  shop/features/free-shipping: true

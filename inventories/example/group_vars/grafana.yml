@@ -1,0 +1,2 @@
+---
+grafana_version: "12.4"
