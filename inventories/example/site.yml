@@ -91,7 +91,7 @@ pools:
       - {name: stream1, zone: a, address: 10.1.2.31}
       - {name: stream2, zone: b, address: 10.2.2.31}
       - {name: stream3, zone: c, address: 10.3.2.31}
-  search:                                     # `loki` is the alternative to `logs`, but Jaeger needs `logs`
+  search:                                     # `loki` can store the logs instead, but Jaeger needs `logs`
     tier: data
     services: [elasticsearch, logs]
     hosts:

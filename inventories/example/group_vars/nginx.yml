@@ -1,7 +1,4 @@
 ---
-# The networks of the offices and the VPN.
-staff_networks: [10.100.0.0/16]
-
 # All names get a certificate from the site's CA. For the public, give a site a `certificate` and a `key` from a public CA.
 # If you do that for `login`, also set `site_sso.ca: system`.
 nginx_sites:
@@ -19,10 +16,11 @@ nginx_sites:
     names: [login.example.org]
     paths:
       /: {service: keycloak}
-      /admin/: {service: keycloak, allow: "{{ staff_networks }}"}
-      /realms/master/: {service: keycloak, allow: "{{ staff_networks }}"}      # the administrators' login
+      /admin/: {service: keycloak, allow: &staff [10.100.0.0/16]}      # the offices and the VPN
+      /realms/master/: {service: keycloak, allow: *staff}              # the administrators' login
 
   # <name>.north.example.org, with single sign-on.
-  metrics: {paths: {/: {service: prometheus, allow: "{{ staff_networks }}"}}}
-  alerts: {paths: {/: {service: alertmanager, allow: "{{ staff_networks }}"}}}
-  traces: {paths: {/: {service: jaeger, allow: "{{ staff_networks }}"}}}
+  dashboards: {paths: {/: {service: grafana, allow: *staff}}}
+  metrics: {paths: {/: {service: prometheus, allow: *staff}}}
+  alerts: {paths: {/: {service: alertmanager, allow: *staff}}}
+  traces: {paths: {/: {service: jaeger, allow: *staff}}}
