@@ -7,6 +7,7 @@ kong_repository_fingerprint: ""  # required: the 40 digits of the vendor's key. 
 site_clients: "{{ lookup('holdfast.platform.hosts', 'nginx') | map(attribute='address') }}"
 kong_trusted_ips: "{{ site_clients }}"
 
+# Partners use the shop's API with a key and a quota of their own.
 kong_services:
   orders:
     service: shop_api
