@@ -26,8 +26,8 @@ from tests.documented_commands import (
 )
 from tests.integration.conftest import BIN_DIRECTORY, RunningLab
 
-#: Skipped: commands that are specific to the lab or need a user-supplied file.
-SKIPPED_COMMANDS = ("lab", "mirror", "secrets import")
+#: Skipped: commands that are specific to the lab, or need a user-supplied file or a second site.
+SKIPPED_COMMANDS = ("lab", "mirror", "secrets import", "failover")
 READ_ONLY = {"assess", "backup list", "check", "connect", "evidence", "secrets list", "status", "verify"}
 #: Expected to fail: the docs show these with their error, and there is no rotation in progress to abort.
 REFUSED = ("base_ssh_root=maybe", "postgresql_leader_port=70000", "--abort")
@@ -44,11 +44,12 @@ COMMANDS = sorted(
         and not is_only_mentioned(words)
     }
 )
-#: One instance of each command; the others differ only in their targets.
-TARGETS = {
-    (resolve_command(list(words))[0], "--abort" in words, "kubernetes" in " ".join(words)): words for words in COMMANDS
-}
-CASES = [(way, words) for words in TARGETS.values() for way in ("checkout", "installed")]
+
+
+def variant(words: tuple[str, ...]) -> str:
+    """Return a name that is the same for commands that differ only in their targets."""
+    marks = [mark for mark in ("--abort", "kubernetes") if mark in " ".join(words)]
+    return " ".join([resolve_command(list(words))[0], *marks])
 
 
 @pytest.fixture(scope="module")
@@ -76,31 +77,36 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return directory
 
 
-def adapt_command(words: tuple[str, ...], services: set[str], hosts: set[str]) -> list[str]:
-    """Adapt a command to this site, adding check mode if it would change anything."""
+def missing_targets(words: tuple[str, ...], services: set[str], hosts: set[str]) -> set[str]:
+    """Return the services and hosts that a command names and this site lacks."""
     name, command, arguments = resolve_command(list(words))
     parameters = command.make_context(name, [*arguments]).params
     tags = re.findall(r"--tags (\S+)", " ".join(words))
-    named = [text for text in (parameters.get("service"), parameters.get("secret"), *tags) if text]
+    named = [text for text in (*map(parameters.get, ("service", "secret", "app")), *tags) if text]
     required = {service.partition("/")[0] for text in named for service in text.split(",")} - {"base", "pki"}
-    if missing := required - services:
-        pytest.skip(f"this site has no {', '.join(sorted(missing))}")
     limits = re.findall(r"--limit (\S+)", " ".join(words))
     target = parameters.get("to") if name == "switchover" else None
-    for host in (parameters.get("host"), parameters.get("lost"), target, *limits):
-        if host and host not in hosts:
-            pytest.skip(f"this site has no {host}")
+    selected = {host for host in (parameters.get("host"), parameters.get("lost"), target, *limits) if host}
+    return (required - services) | {str(host) for host in selected - hosts}
+
+
+def adapt_command(words: tuple[str, ...]) -> list[str]:
+    """Adapt a command to this site, adding check mode if it would change anything."""
+    name = resolve_command(list(words))[0]
     now = datetime.now(UTC).strftime("%Y-%m-%d %H:%M:%S+00:00")
     typed = [TIME.sub(now, word) for word in words]
     return typed if name in READ_ONLY or "--check" in words else ["--check", *typed]
 
 
 @pytest.mark.full
-@pytest.mark.parametrize(("way", "words"), CASES, ids=lambda part: part if isinstance(part, str) else " ".join(part))
-def test_runbook_command(
-    way: str, words: tuple[str, ...], lab: RunningLab, services: set[str], installed: Path
-) -> None:
-    command = ["--yes", "-i", str(lab.inventory), *adapt_command(words, services, set(lab.containers))]
+@pytest.mark.parametrize("way", ["checkout", "installed"])
+@pytest.mark.parametrize("name", sorted(set(map(variant, COMMANDS))))
+def test_runbook_command(way: str, name: str, lab: RunningLab, services: set[str], installed: Path) -> None:
+    missing = {one: missing_targets(one, services, set(lab.containers)) for one in COMMANDS if variant(one) == name}
+    words = min(reversed(missing), key=lambda one: len(missing[one]))
+    if missing[words]:
+        pytest.skip(f"this site has no {', '.join(sorted(missing[words]))}")
+    command = ["--yes", "-i", str(lab.inventory), *adapt_command(words)]
     if way == "checkout":
         result = lab.command(BIN_DIRECTORY / "holdfast", *command)
     else:
