@@ -18,7 +18,7 @@ from .._services.catalogue import Catalogue
 from .._site import networks as site_networks
 from .._site.inputs import listed
 from .._site.inventory import Inventory
-from .._site.problems import InvalidError, InvalidValueError, Problem
+from .._site.problems import InvalidError, InvalidValueError, Problem, nearest
 
 
 @dataclass(frozen=True)
@@ -61,6 +61,9 @@ def resolve_service(spec: Mapping[str, Any], key: str, context: SiteContext) -> 
 
     :raises InvalidError: the backends cannot be determined.
     """
+    if spec["service"] not in context.catalogue.services:
+        fix = nearest(spec["service"], context.catalogue.services)
+        raise invalid_value(f"{key}.service", spec["service"], "unknown service", fix)
     descriptor = context.catalogue.service(spec["service"])
     port = spec.get("port") or (descriptor.probe.port if descriptor.probe else "")
     if not port:

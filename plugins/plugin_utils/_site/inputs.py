@@ -34,7 +34,7 @@ Option = Mapping[str, Any]
 #: Variables that several roles or the playbooks read, and that are in no role's specification.
 _SITE: Mapping[str, Option] = {
     **{f"site_{name}": {"type": "networks"} for name in ("admin", "clients", "pod_network", "service_network")},
-    **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "network_policies", "ports", "secrets")},
+    **{f"site_{name}": {"type": "raw"} for name in ("adopt", "cni", "network_policies", "ports", "secrets", "sso")},
     offsite.VARIABLE: {"type": "offsite", "no_log": True},
     public_names.VARIABLE: {"type": "public_names", "no_log": True},
     "site_failover_hook": {"type": "path"},

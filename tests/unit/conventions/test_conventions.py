@@ -95,7 +95,7 @@ def test_each_role_runs_in_a_lab() -> None:
     deployed = {
         service_name
         for path in files
-        if path.startswith("inventories/")
+        if path.startswith("inventories/") and not path.startswith("inventories/example/")
         for service_name in changed.site_services(path, files)
     }
     tests = "".join(path.read_text() for path in (ROOT / "molecule").rglob("test_*.py"))

@@ -26,8 +26,6 @@ EXAMPLE = ROOT / "inventories/example"
 SERVICES = catalogue.load([ROOT / "roles"]).services
 #: Services that the example leaves out, with the reason.
 OMITTED = {"loki": "collectors ship to one backend, and Jaeger needs the other one, `logs`"}
-#: Public variables that `inputs` does not list.
-OTHER_VARIABLES = {"ansible_user", "site_sso"}
 
 #: Replaces SSH. `secrets` asks the hosts whether they have a CA, and gets the answer of empty hosts.
 CONNECTION = """
@@ -129,7 +127,7 @@ def test_every_service_and_application_has_a_host(services: list[str]) -> None:
 
 def test_all_variables_are_public() -> None:
     names = {name for file in EXAMPLE.glob("*_vars/**/*.yml") for name in rules.load(file)}
-    assert {name for name in names if not inputs.option_of(name)} <= OTHER_VARIABLES
+    assert {name for name in names if not inputs.option_of(name)} == {"ansible_user"}
 
 
 @pytest.mark.ansible

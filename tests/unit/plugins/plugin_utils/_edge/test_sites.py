@@ -53,7 +53,7 @@ def test_external_urls_resolve_to_upstreams_with_default_ports() -> None:
     ("site", "reason"),
     [
         ({"paths": {"/": {"servcie": "shop"}}}, "paths./.servcie .*unknown key"),
-        ({"paths": {"/": {"service": "prometeus"}}}, "unknown service.*prometheus"),
+        ({"paths": {"/": {"service": "prometeus"}}}, r"\.service .*unknown service.*prometheus"),
         ({"paths": {"/": {"service": "redis"}}}, "redis has no default port; specify a port"),
         ({"paths": {"/": {"service": "redis", "port": "server"}}}, "no host of this site runs this service"),
         ({"paths": {"/": {"service": "prometheus", "files": "/srv"}}}, "service: shop"),
