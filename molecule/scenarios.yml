@@ -13,7 +13,7 @@ scenarios:
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
   kafka: {minutes: 29, command: mvn}
-  kafka_standby: {minutes: 12, command: mvn}
+  kafka_standby: {minutes: 13, command: mvn}
   kafka_upgrade: {minutes: 4, command: mvn}
   keycloak: {minutes: 31, command: mvn}
   keycloak_upgrade: {minutes: 20, command: mvn}
