@@ -73,8 +73,8 @@ def test_invalid_quantity_is_rejected_with_a_reason(declaration, value, reason):
 def test_a_retention_map_keeps_its_defaults_and_refuses_unknown_keys(variable):
     hourly = {} if variable == "neo4j_backup_keep" else {"hourly": 24}  # its backups are daily
     assert typed({"daily": "30"}, variable) == {**hourly, "daily": 30, "weekly": 4, "monthly": 12}
-    with pytest.raises(AnsibleFilterError, match=f"{variable}.hours: unknown key; did you mean 'hourly'"):
-        typed({"hours": 24}, variable)
+    with pytest.raises(AnsibleFilterError, match=f"{variable}.weeks: unknown key; did you mean 'weekly'"):
+        typed({"weeks": 4}, variable)
     [problem] = inputs.coerce_variables({variable: {"days": "{{ days }}"}}, "all.yml")
     assert str(problem).startswith(f"all.yml: {variable}.days: unknown key")
     assert not list(inputs.coerce_variables({variable: {"daily": "{{ days }}"}}, "all.yml"))
