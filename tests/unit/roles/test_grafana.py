@@ -35,7 +35,7 @@ def test_data_sources_are_provisioned_for_logs_and_traces(tmp_path: Path) -> Non
     assert {entry["type"] for entry in sources.values()} == {"prometheus", "elasticsearch", "jaeger"}
     assert rendered["verified"] == list(sources)
     assert sources["logs-db2"]["url"] == "https://10.0.2.11:9200"
-    assert sources["logs-db2"]["basicAuthUser"] == "holdfast-logs-reader"
+    assert sources["logs-db2"]["basicAuthUser"] == "holdfast-logs-reader_a"
     assert sources["jaeger-db3"]["url"] == "https://10.0.3.11:16686"
     assert sources["jaeger-db3"]["secureJsonData"]["tlsClientKey"] == "$__file{/etc/holdfast/pki/grafana/grafana.key}"
 

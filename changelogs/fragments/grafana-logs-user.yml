@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - Grafana's data sources for logs use the user that exists in Elasticsearch.
