@@ -177,6 +177,7 @@ class Use:
     secret: str
     prefixes: tuple[str, ...] = ()
     forget: tuple[str, ...] = ()
+    optional: bool = False
 
 
 @dataclass(frozen=True)

@@ -141,7 +141,7 @@ def missing_dependencies(site: Site, catalogue: Catalogue) -> dict[str, list[str
     deployed, missing = populated_groups(site), dict[str, list[str]]()
     for name in sorted(catalogue.services.keys() & set(deployed)):
         for use in catalogue.services[name].uses:
-            if use.of not in deployed:
+            if use.of not in deployed and not use.optional:
                 missing.setdefault(use.of, []).append(name)
     return missing
 

@@ -33,7 +33,7 @@ types:
   vault_backup_keep: {type: map, keys: [last, yearly], values: {type: count, allow: [unlimited, -1]}}
 uses:
   etcd: {secret: etcd, prefixes: [/holdfast/vault/]}
-  postgresql: {secret: database}
+  postgresql: {secret: database, optional: true}
 connects: {etcd: client, postgresql: pooled}
 backup: {method: restic, every: 1h}
 packages: [openbao, vault]

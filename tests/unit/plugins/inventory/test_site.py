@@ -149,6 +149,13 @@ def test_missing_service_dependency_produces_a_warning(list_inventory: ListInven
     assert "redis: requires etcd, which no host runs; members cannot be restarted" in " ".join(run.stderr.split())
 
 
+def test_missing_optional_dependency_produces_no_warning(list_inventory: ListInventory, tmp_path: Path) -> None:
+    (tmp_path / "site" / "site.yml").write_text(SITE.replace("[etcd]", "[etcd, vault]"), encoding="utf-8")
+    run = list_inventory()
+    assert run.returncode == 0, run.stderr
+    assert "requires" not in run.stderr
+
+
 @pytest.mark.parametrize(
     ("backups", "has_store", "warning_count"), [(False, False, 0), (True, False, 1), (True, True, 0)]
 )
