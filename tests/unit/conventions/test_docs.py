@@ -8,6 +8,7 @@ from __future__ import annotations
 import ast
 import json
 import re
+from fnmatch import fnmatch
 from functools import cache
 from pathlib import Path
 
@@ -19,12 +20,19 @@ from tests.documented_commands import DOCS
 
 ROOT = Path(__file__).parents[3]
 PAGES = sorted({*ROOT.glob("*.md"), *DOCS})
+BUILD_IGNORE = yaml.safe_load((ROOT / "galaxy.yml").read_text(encoding="utf-8"))["build_ignore"]
 # Variables that belong to the site or its secrets, not to a role.
 SITE_VARIABLES = re.compile(r"site_|secrets_|ansible_|evidence_")
 
 
 def name(path: Path) -> str:
     return str(path.relative_to(ROOT))
+
+
+def is_shipped(path: Path) -> bool:
+    """Return whether the collection's archive has this file."""
+    relative = path.relative_to(ROOT)
+    return not any(fnmatch(str(one), glob) for one in (relative, *relative.parents) for glob in BUILD_IGNORE)
 
 
 def blocks(path: Path, language: str) -> list[str]:
@@ -53,6 +61,7 @@ def test_relative_links_and_anchors_resolve(path: Path) -> None:
             page = (path.parent / file).resolve() if file else path
             assert page.exists(), link
             assert not section or section in anchors(page), link
+            assert is_shipped(page), link
 
 
 @pytest.mark.parametrize("path", PAGES, ids=name)
