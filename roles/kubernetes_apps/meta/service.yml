@@ -3,7 +3,7 @@
 title: Kubernetes applications
 tier: app
 kind: stateless
-after: [kubernetes_content, kubernetes_gateway, registry, elasticsearch, keycloak, object_store, postgresql, rabbitmq, redis, vault]
+after: [kubernetes_content, kubernetes_gateway, registry, consul, elasticsearch, kafka, keycloak, object_store, ollama, postgresql, rabbitmq, redis, vault]
 delivers: {variable: kubernetes_apps_credentials, to: kubernetes_node}
 binaries: [helm]
 types:

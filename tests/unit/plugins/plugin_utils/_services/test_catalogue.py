@@ -423,6 +423,11 @@ def test_plays_are_selected_and_ordered_per_operation(describe: Describe, operat
     assert [service.name for service in catalogue.plays(operation)] == names
 
 
+def test_namespaces_get_credentials_after_every_service_that_creates_them():
+    services = services_catalogue.load().services
+    assert {name for name, one in services.items() if one.provides} <= set(services["kubernetes_apps"].after)
+
+
 def test_dependents_are_deployed_after_a_service_marked_last(describe):
     services = {"a": {"last": ["main"]}, "b": {"after": ["a"]}, "c": {"after": ["b"]}, "d": {}}
     descriptors_by_name = {
