@@ -40,8 +40,9 @@ _RELEASE = {"strategy": "rolling", "steps": [5, 25, 50, 100], "max_error_rate": 
 
 
 def files(roles: Path) -> dict[str, Path]:
-    """Return the applications beside a role directory, by name."""
-    return {path.name.removesuffix(SUFFIX): path for path in sorted(roles.parent.glob(f"apps/[!.]*{SUFFIX}"))}
+    """Return the applications beside a role directory, by name. A symlink belongs to the site that has it."""
+    site = roles.parent.resolve()
+    return {path.name.removesuffix(SUFFIX): path for path in sorted(site.glob(f"apps/[!.]*{SUFFIX}"))}
 
 
 def load(name: str, path: Path) -> dict[str, Any]:

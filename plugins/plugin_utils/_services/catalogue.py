@@ -577,7 +577,7 @@ def _read(roots: tuple[Path, ...]) -> Mapping[str, _Descriptor]:
         for name in descriptors.keys() & built_in - replaced:
             document = replaced_services.without(descriptors[name].document, replaced)
             descriptors[name] = replace(descriptors[name], document=document)
-    declared = {path.resolve(): name for root in roots for name, path in applications.files(root).items()}
+    declared = {path: name for root in roots for name, path in applications.files(root).items()}
     for path, name in declared.items():
         try:
             descriptors[name] = _application(name, path, descriptors)

@@ -33,6 +33,17 @@ def load(directory, name="shop", **changes):
     return catalogue.load([catalogue.ROLES, directory / "roles"])
 
 
+@pytest.mark.parametrize(("link", "target"), [("apps", "apps"), ("apps/till.app.yml", "apps/shop.app.yml")])
+def test_a_linked_declaration_uses_the_files_of_the_site_that_links_it(tmp_path, link, target) -> None:
+    load(tmp_path, artifact="files/shop.tar")
+    (tmp_path / "south" / link).parent.mkdir(parents=True)
+    (tmp_path / "south" / link).symlink_to(tmp_path / target)
+    services = catalogue.load([catalogue.ROLES, tmp_path / "south/roles"]).services
+    (application,) = (one.application for one in services.values() if one.application)
+    release = artifacts.resolve(application, {"version": "1", "sha256": "0" * 64})
+    assert release["source"] == str(tmp_path / "south/files/shop.tar")
+
+
 def test_an_application_follows_what_it_needs_and_takes_part_in_its_rotation(tmp_path) -> None:
     known = load(tmp_path, needs=["redis/shop"])
     assert known.order().index("redis") < known.order().index("shop")
