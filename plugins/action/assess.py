@@ -52,7 +52,7 @@ class ActionModule(ActionBase):
                 return result | self._require_managed(task_vars or {}, arguments["service"])
             return result | self._inspect(task_vars or {}, bootstrap=arguments["bootstrap"])
         except InvalidError as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
 
     def _inspect(self, variables: Mapping[str, Any], *, bootstrap: bool) -> dict[str, Any]:
         """Inspect and evaluate the host. Without `bootstrap`, a failed inspection is a finding and not an error."""

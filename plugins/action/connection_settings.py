@@ -99,4 +99,4 @@ class ActionModule(MembersAction):
         try:
             return read_secret(self._store, path, extra, check=bool(self._task.check_mode))
         except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None

@@ -62,7 +62,7 @@ class ActionModule(ActionBase):
                 mirror.fill(artifacts)
             rows = mirror.list_downloads(artifacts)
         except (InvalidError, Failed, OSError) as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
         result.update(
             changed=filling and bool(missing),
             directory=str(directory),

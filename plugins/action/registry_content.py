@@ -30,7 +30,7 @@ class ActionModule(ActionBase):
         try:
             items = declarations.items(params.pop("images"), params.pop("charts"), directory, params["name"])
         except InvalidError as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
         if params["state"] == "validated" or (params["state"] == "present" and not items):
             return result | {"changed": False, "missing": [], "round_trips": 0}
 

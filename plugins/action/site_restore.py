@@ -41,7 +41,7 @@ class ActionModule(MembersAction):
         try:
             return steps.get(params["operation"], self._on_host)(params)
         except SecretsError as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
 
     def _on_host(self, params: Mapping[str, Any]) -> dict[str, Any]:
         return dict(self._execute_module("holdfast.platform.site_restore", dict(params), task_vars=self.variables))

@@ -79,7 +79,7 @@ class LookupModule(LookupBase):
             else:
                 text = plays.text(operation, services, tags, groups, selected)
         except InvalidError as error:
-            raise AnsibleError(str(error)) from error
+            raise AnsibleError(str(error)) from None
         if (
             operation in plays.EXPLICIT_OPERATIONS
             and not selected

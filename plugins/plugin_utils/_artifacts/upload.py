@@ -56,7 +56,7 @@ class MirrorAction(ActionBase):  # type: ignore[misc]
             lock = artifact_lock.load(params["lock"], chosen=site_versions.chooser(task_vars, self._templar))
             arguments, payload, files = self.build_payload(params, lock, mirror, url)
         except InvalidError as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
 
         def run_module(remote_files: dict[str, str]) -> dict[str, Any]:
             module_args = {**arguments, "payload": {**payload, "files": remote_files}}

@@ -38,7 +38,7 @@ class SecretsAction(ActionBase):  # type: ignore[misc]
         try:
             return result | self.perform(arguments)
         except self.errors as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
 
     def setting(self, name: str) -> Any:
         """Return a variable of the current host with its templates resolved, or None."""

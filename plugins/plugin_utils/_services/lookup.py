@@ -34,7 +34,7 @@ class SiteLookup(LookupBase):  # type: ignore[misc]
         try:
             return self.find(terms)
         except self.errors as error:
-            raise AnsibleError(str(error)) from error
+            raise AnsibleError(str(error)) from None
         except InvalidValueError as error:
             raise AnsibleError(str(Problem("inventory", *error.args))) from None
 

@@ -38,7 +38,7 @@ class MembersAction(ActionBase):  # type: ignore[misc]
             self.inventory = Inventory(self.variables, self._templar)
             return result | self.perform(json.loads(json.dumps(validated)))
         except InvalidError as error:
-            raise AnsibleActionFail(str(error)) from error
+            raise AnsibleActionFail(str(error)) from None
 
     def perform(self, params: Mapping[str, Any]) -> dict[str, Any]:
         """Run the action and return its result."""
