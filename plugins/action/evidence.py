@@ -54,7 +54,7 @@ class ActionModule(SecretsAction):
                 module |= {"chain": evidence.chain_name(records), "sequence": head["sequence"], "hash": head["hash"]}
             return dict(self._execute_module("holdfast.platform.evidence", module, task_vars=self.variables))
         except evidence.EvidenceError as error:
-            raise AnsibleActionFail(f"evidence: {error}") from error
+            raise AnsibleActionFail(f"evidence: {error}") from None
 
     def _record(self, path: Path, params: Mapping[str, Any]) -> dict[str, Any]:
         now = datetime.now(UTC)

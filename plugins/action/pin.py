@@ -44,7 +44,7 @@ class ActionModule(ActionBase):
             if new and not self._task.check_mode:
                 pin_file.write(path, before, after)
         except (InvalidError, OSError) as error:
-            raise AnsibleActionFail(f"nothing was changed: {error}") from error
+            raise AnsibleActionFail(f"nothing was changed: {error}") from None
         result.update(changed=bool(new), lock=str(path), added=new, lines=_lines(path, new, self._task.check_mode))
         return result | ({"diff": diff} if new and self._task.diff else {})
 

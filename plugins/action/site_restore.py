@@ -54,7 +54,7 @@ class ActionModule(MembersAction):
         try:
             return parse_target_time(str(text)) if text else None
         except BackupError as error:
-            raise AnsibleActionFail(f"{variable}: {error}") from error
+            raise AnsibleActionFail(f"{variable}: {error}") from None
 
     def _confirmed(self) -> list[str]:
         return listed(self.inventory.setting(data_loss.VARIABLE, []))
