@@ -34,6 +34,7 @@ bugfixes:
     A connection to a frozen member fails after 15 s. An interrupted upgrade expires its silence.
   - postgresql - after a major upgrade or a confirmed data loss, WAL that the previous cluster needs no longer expires early (data loss). After a failover,
     PgBouncer could describe the new leader as a standby (outage).
+  - backup_store - with OpenSSH 9.8 or newer, a few rejected logins from a host blocked all its backups for a while, and failed a rotation of several keys.
   - Alerts - ``BackupTooOld`` fires for a PostgreSQL backup store that stays down, ``RedisClusterDown`` for a shard without a primary, and
     ``CertificateExpiringSoon`` for Elasticsearch's certificate.
   - rabbitmq - RabbitMQ 4.3's internal exchanges are reconciled and backed up. Objects can be deleted after a rotation of the administrator, and removing a

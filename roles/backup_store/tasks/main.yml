@@ -2,6 +2,7 @@
 - name: Install the packages
   holdfast.platform.packages:
     names: "{{ __backup_store_packages }}"
+  register: __backup_store_installed
 
 - name: Apply the configuration
   holdfast.platform.bundle:

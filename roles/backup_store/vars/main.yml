@@ -1,6 +1,7 @@
 ---
 # Package and unit names on the supported distributions.
 __backup_store_packages: [openssh-server, openssh-client, e2fsprogs]
+__backup_store_ssh_version: "{{ __backup_store_installed.versions['openssh-server'] | default('9.8') | regex_search('[0-9]+[.][0-9]+') }}"
 __backup_store_unit: holdfast-backup-store.service
 __backup_store_accounts_unit: holdfast-backup-accounts.service
 __backup_store_kept_timer: holdfast-backup-kept.timer

@@ -122,3 +122,18 @@ def test_human_readable_size_is_parsed(script: ModuleType, text: object, size: i
 def test_invalid_size_is_rejected(script: ModuleType, text: str) -> None:
     with pytest.raises(ValueError, match="is not a valid size"):
         script.size(text)
+
+
+@pytest.mark.ansible
+@pytest.mark.parametrize(("version", "disabled"), [("1:9.6p1-3ubuntu13", False), ("1:10.0p1-7+deb13u4", True)])
+def test_rejected_logins_do_not_block_a_host(tmp_path: Path, version: str, disabled: bool) -> None:
+    """OpenSSH before 9.8 has no penalties, and does not start with the option."""
+    rendered = roles.evaluate_in_role(
+        tmp_path,
+        "backup_store",
+        roles.site("backup_store"),
+        {"file": "etc/holdfast/backup-store/sshd_config.j2"},
+        __backup_store_installed={"versions": {"openssh-server": version}},
+    )["file"]
+    assert "\nMaxSessions 4\n" in rendered
+    assert ("\nPerSourcePenalties no\n" in rendered) == disabled
