@@ -84,7 +84,9 @@ def test_rotating_every_secret_and_the_ca_fails_no_request(holdfast: Holdfast, s
         print(rotating.result())
         shop.trust_the_site()
     assert load.failures == []
-    assert [name for name, value in rotatable_secrets(holdfast).items() if value == before[name]] == []
+    unchanged = [name for name, value in rotatable_secrets(holdfast).items() if value == before[name]]
+    assert unchanged == ["alertmanager/pager"]  # the pager has it too
+    assert "alertmanager/pager, which you must change manually" in " ".join(rotating.result().split())
 
 
 def test_orders_go_on_while_every_host_reboots(holdfast: Holdfast, shop: Shop, logs: Logs) -> None:
