@@ -98,7 +98,7 @@ class Shop:
         return {json.loads(self.request("/api/products", **headers))["version"] for _ in range(9)}
 
     @contextmanager
-    def load(self, title: str, rate: int = 200, per_order: int = 100) -> Iterator[Load]:
+    def load(self, title: str, rate: int = 200, per_order: int = 100, *, keep_alive: bool = True) -> Iterator[Load]:
         """Send `rate` POST requests a second, which no proxy repeats. One in `per_order` stores an order."""
         load, done, numbers = Load(), threading.Event(), count()
 
@@ -109,6 +109,8 @@ class Shop:
                         kind = "quotes" if number % per_order else "orders"
                         body = self.send(connection, "POST", f"/api/{kind}/Rope")
                         load.responses.append((time.monotonic(), json.loads(body)))
+                        if not keep_alive:
+                            connection.close()
                     except (OSError, http.client.HTTPException) as error:
                         load.failures.append((time.monotonic(), str(error)))
                         connection.close()

@@ -43,7 +43,8 @@ def logged(logs: Logs) -> set[str]:
 def ordering(shop: Shop, logs: Logs, title: str) -> Iterator[Load]:
     """Send ten requests a second, one of them an order. Then assert that every service has each acknowledged order."""
     sold = products(shop)["sold"].get("Rope", 0)
-    with shop.load(title, rate=10, per_order=10) as load:
+    # Each request verifies the edge's certificate. A reload of nginx would close idle connections.
+    with shop.load(title, rate=10, per_order=10, keep_alive=False) as load:
         await_orders(load, 60)
         yield load
         await_orders(load, 120)
