@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import sys
 
 from fastapi import FastAPI, HTTPException, Request
 from fastapi.responses import PlainTextResponse
@@ -21,7 +22,8 @@ from .services import SOLD, flag, publish, redis
 PRICES = {"Rope": 24, "Anchor": 120, "Shackle": 9}
 app = FastAPI(title="Shop")
 provider = TracerProvider()
-provider.add_span_processor(BatchSpanProcessor(OTLPSpanExporter()))
+if "OTEL_EXPORTER_OTLP_ENDPOINT" in os.environ:  # only sites with Jaeger accept traces
+    provider.add_span_processor(BatchSpanProcessor(OTLPSpanExporter()))
 tracer = provider.get_tracer("shop")
 
 
@@ -73,5 +75,6 @@ def order(product: str, request: Request) -> dict[str, object]:
         ((number,),) = execute("INSERT INTO orders (product) VALUES (%s) RETURNING id", product)
         redis.hincrby(SOLD, product)
         publish({"id": number, "request_id": request_id})
-    print(json.dumps({"message": f"stored order {number}", "request_id": request_id}))  # noqa: T201 - the log
+    # One write per line: `print` writes the newline separately, so another thread's output can get in between.
+    sys.stdout.write(json.dumps({"message": f"stored order {number}", "request_id": request_id}) + "\n")
     return {"version": os.environ["APP_VERSION"], "id": number, "request_id": request_id}
