@@ -44,6 +44,7 @@ bugfixes:
   - Clusters - several etcd members can join in one run, a Redis Cluster member can join while others restart, and a single Elasticsearch member passes
     ``verify``. A token that Consul 1.15 rejects is no longer treated as valid.
   - grafana - the data sources for logs use a user that exists, ``verify`` queries each data source, and a password reset cannot collide with the first start.
+  - The audit log names every secret of a rotation, not only the first 200 characters of the list.
   - Logs - large integers keep their digits, and a backlog reaches Loki with its original timestamps.
   - Check mode - it waits for a leader election, and warns if it cannot read a cluster.
   - Installation - ``requirements.txt`` includes passlib, Jaeger's download URL is correct, SSH settings apply with socket activation, and keepalived deploys on

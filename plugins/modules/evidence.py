@@ -55,7 +55,7 @@ options:
     elements: str
     default: []
   metrics:
-    description: Metrics by name. Each is a number (seconds or bytes), a boolean or a line of at most 200 characters.
+    description: Metrics by name. Each is a number (seconds or bytes), a boolean or a line of up to 50,000 characters.
     type: dict
     default: {}
   reasons:

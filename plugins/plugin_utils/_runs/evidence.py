@@ -34,9 +34,9 @@ except ImportError:  # until core 2.21, modules redact their own secrets from th
 
 
 GENESIS_HASH = "0" * 64  # `previous` of the first record
-# Maximum lengths of a reason and of a metric, in characters.
-MAX_REASON_LENGTH, MAX_METRIC_LENGTH = 500, 200
-TABLE_REASON_LENGTH = 120  # maximum length of a reason in the table
+# Maximum lengths in characters. A metric may list every secret of a site.
+MAX_REASON_LENGTH, MAX_METRIC_LENGTH = 500, 50_000
+TABLE_REASON_LENGTH, TABLE_METRIC_LENGTH = 120, 200
 
 Record = Mapping[str, Any]
 
@@ -323,7 +323,8 @@ def table(records: Sequence[Record], last: int) -> list[str]:
 
 def _row(entry: Record) -> tuple[str, str, str, str, str, str, str]:
     outcome = "no outcome: killed or still running" if entry["outcome"] == "started" else str(entry["outcome"])
-    details = [f"{name}={value}" for name, value in (entry.get("figures") or {}).items()]
+    metrics = entry.get("figures") or {}
+    details = [f"{name}={_truncate(str(value), TABLE_METRIC_LENGTH)}" for name, value in metrics.items()]
     if entry.get("unreachable"):
         details.append(f"unreachable={','.join(entry['unreachable'])}")
     if entry.get("reason"):

@@ -5,7 +5,7 @@
     recorded_metrics: # noqa: var-naming[no-role-prefix]
       members: "{{ upgrade_summary_results | selectattr('changed') | length }}"
       switchovers: "{{ upgrade_summary_results | selectattr('successor', 'defined') | selectattr('successor') | length }}"
-      packages: "{{ (upgrade_summary_results | map(attribute='packages', default=[]) | flatten | unique | join(', '))[:200] }}"
+      packages: "{{ upgrade_summary_results | map(attribute='packages', default=[]) | flatten | unique | join(', ') }}"
   run_once: true
 
 - name: Show the upgrade summary

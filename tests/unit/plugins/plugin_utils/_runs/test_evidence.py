@@ -128,10 +128,10 @@ def test_chain_id_is_the_hash_prefix_of_the_first_record() -> None:
         (["data-a1", "data-c1"], "data-a1, data-c1"),
         ({"a": 1}, "{'a': 1}"),
         (float("inf"), "inf"),
-        ("x" * 201, "x" * 199 + "…"),
+        pytest.param("x" * 50_001, "x" * 49_999 + "…", id="too long"),
     ],
 )
-def test_statistics_are_stored_as_numbers_booleans_or_short_strings(raw: Any, stored: Any) -> None:
+def test_statistics_are_stored_as_numbers_booleans_or_strings(raw: Any, stored: Any) -> None:
     assert evidence.normalize_metrics({"figure": raw, "unknown": None}) == {"figure": stored}
 
 
@@ -200,6 +200,14 @@ def test_table_has_one_row_per_operation() -> None:
     assert "unreachable=b1 no room" in rows[2]
     assert max(map(len, rows)) < 260
     assert len(evidence.table(records, 1)) == 2
+
+
+def test_a_record_names_every_rotated_secret_and_the_table_only_the_first() -> None:
+    secrets = [f"postgresql/application_{number}" for number in range(1000)]
+    metrics = evidence.normalize_metrics({"secrets": secrets})
+    assert metrics == {"secrets": ", ".join(secrets)}
+    _, row = evidence.table([content(1, figures=metrics)], 20)
+    assert row.endswith(f"secrets={', '.join(secrets)[:199]}…")
 
 
 # The audit log file
