@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: keycloak_conf
   short_description: Render keycloak.conf
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Escapes the values, so that Keycloak reads each as it is written. Empty values are left out.

@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: keycloak_objects
   short_description: Turn Keycloak's realms into API objects
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Builds the option O(holdfast.platform.keycloak_state#module:objects), with secrets apart from the other fields.

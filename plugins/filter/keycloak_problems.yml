@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: keycloak_problems
   short_description: Validate the variables of the keycloak role
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Checks the names and types of all keys, and the export files.

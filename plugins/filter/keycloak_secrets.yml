@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: keycloak_secrets
   short_description: List the secrets that Keycloak's realms need
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Includes the secrets of Holdfast's own accounts and of the signing keys.

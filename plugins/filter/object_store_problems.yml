@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: object_store_problems
   short_description: Return the errors in the object store's declarations
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Checks the buckets, policies and users, and the placement of the members, before any host is changed.

@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: vault_objects
   short_description: Turn Vault's declarations into API objects
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Builds the option O(holdfast.platform.vault_state#module:objects), with passwords apart from the other fields.

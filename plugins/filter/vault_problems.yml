@@ -2,7 +2,7 @@
 DOCUMENTATION:
   name: vault_problems
   short_description: Return the errors in Vault's declarations
-  version_added: 0.3.0
+  version_added: 1.0.0
   author: [Holdfast founders (@holdfast)]
   description:
     - Checks the seal, policies, secrets engines and auth methods before any host is changed.

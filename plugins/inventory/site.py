@@ -44,11 +44,11 @@ options:
     type: bool
     default: true
   standby:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: The inventory directory of this site's standby, relative to the parent of this site's directory.
     type: str
   standby_of:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: In a standby, the inventory directory of its primary site. Both sites then get C(site_peer).
     type: str
   lab:

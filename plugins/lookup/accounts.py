@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: accounts
 short_description: The accounts of a service's users, with their currently valid passwords
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Takes a mapping of users by name, each with a C(secret) as C(owner/name), and returns the accounts that the service

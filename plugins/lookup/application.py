@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: application
 short_description: Get the settings, files and packages of an application
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the application from the service catalog. Only the view V(files) reads secrets.

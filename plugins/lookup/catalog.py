@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: catalog
 short_description: What the site's services declare, such as metrics endpoints and DNS names
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Collects one kind of declaration from the services that have hosts in this inventory. The views V(logs) and

@@ -34,7 +34,7 @@ options:
     elements: str
     default: []
   sso:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: If the host has single sign-on, the C(Authorization) header for each service that needs a login.
     type: dict
   resolver:

@@ -27,7 +27,7 @@ options:
   directory:
     description: The mirror directory on the controller.
     type: path
-    version_added: 0.3.0
+    version_added: 1.0.0
     vars:
       - name: mirror_directory
 seealso:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: kafka
 short_description: Validate Kafka's declarations, or convert them for its modules
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - V(valid) takes the role's variables by name, and fails with their errors.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: kubernetes_credentials
 short_description: Get the credentials and endpoints that a cluster's namespaces ask for
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Validates C(kubernetes_apps_credentials), and completes each entry from the site's secrets and the descriptor of

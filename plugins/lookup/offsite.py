@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: offsite
 short_description: The settings of the site's off-site bucket
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Validates C(site_offsite) and adds its defaults. The result contains the bucket's secret key.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: ollama_models
 short_description: Validate Ollama's declarations, and compare its models with those of a host
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Fails if a variable is invalid, or if the directory C(models) of the mirror lacks a model that it must supply.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: peer
 short_description: Settings and secrets of the other site of a standby pair
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the C(group_vars/all) and the secrets of the site that C(standby) or C(standby_of) names in the site file.

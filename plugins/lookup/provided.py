@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: provided
 short_description: A service's variable, with the entries that applications ask for
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - An application asks for a database or a user with a request such as V(postgresql/shop). The key C(provides) of the

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: sso
 short_description: Get a service's settings for single sign-on
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Validates C(site_sso), and derives the OpenID Connect clients of the site's services from it.

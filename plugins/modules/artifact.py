@@ -50,7 +50,7 @@ options:
     type: dict
     default: {}
   unpack:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description:
       - Whether each artifact is one archive to unpack. The symlink C(current) in its directory then leads to the
         contents. A C(.tar.zst) needs the package C(zstd).
@@ -117,7 +117,7 @@ held:
   returned: success
   sample: {kubernetes: 1.35.4}
 holding:
-  version_added: 0.3.0
+  version_added: 1.0.0
   description: Artifacts whose file in O(hold) exists, at whichever version.
   type: list
   elements: str

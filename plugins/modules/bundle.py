@@ -166,7 +166,7 @@ rollback:
     - Empty unless this task replaced an earlier generation with one that needs a restart.
   type: dict
   returned: success
-  version_added: 0.3.0
+  version_added: 1.0.0
 drift:
   description: The paths that were changed manually since the last run, with the type of change.
   type: list

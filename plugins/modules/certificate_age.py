@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: certificate_age
 short_description: Report when a host's certificates were issued
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads the start of the validity of each service's certificates. CA certificates and unreadable files are left out.

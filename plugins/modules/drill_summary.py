@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: drill_summary
 short_description: Summarize the restore drills of a run
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reports for each selected service whether its drill passed, failed or had no host to run on.

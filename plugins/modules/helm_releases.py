@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: helm_releases
 short_description: Install, upgrade and prune a cluster's Helm releases
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 description:

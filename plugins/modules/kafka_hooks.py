@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_hooks
 short_description: Run a shared operation with Kafka's guard, status and login check
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 extends_documentation_fragment:

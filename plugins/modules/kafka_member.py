@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_member
 short_description: Format a Kafka member's storage, move its partitions, or wait for it
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 extends_documentation_fragment:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: keycloak_member
 short_description: Build Keycloak on a host, or prepare its database
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 extends_documentation_fragment:

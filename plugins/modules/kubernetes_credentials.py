@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kubernetes_credentials
 short_description: Deliver the site's credentials to namespaces as Secrets
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 description:

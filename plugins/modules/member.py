@@ -54,7 +54,7 @@ options:
     elements: str
     default: []
   rollback:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description:
       - The change to undo if the restart is refused, so that a crash or reboot cannot activate a configuration that
         another member failed to start with.
@@ -98,7 +98,7 @@ options:
     choices: [started, stopped]
     default: started
   failed_member:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description:
       - A member that failed earlier in this rolling restart. If set, the module refuses to stop a unit.
       - It is set automatically for a task that has C(throttle=1) and no O(guard).

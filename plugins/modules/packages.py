@@ -47,7 +47,7 @@ options:
     type: dict
     default: {}
   minimum:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description:
       - The oldest versions that work. If a package must be installed and the host or its repositories have only an
         older version, the task fails and installs nothing. Not checked in check mode.
@@ -68,14 +68,14 @@ options:
         type: str
         default: ''
   conflicts:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description:
       - Packages that rule out an installation, each with the reason for the error message. Checked only if a package
         must be installed.
     type: dict
     default: {}
   repository:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description:
       - An apt repository to add when its package is missing and no configured repository has that package.
       - It is removed again if another apt source lists the same URI. Packages from one repository share its entry.
@@ -135,12 +135,12 @@ options:
         type: str
         required: true
   find:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: Text to look for in existing files, by path, without a separate task. RV(found) has the result.
     type: dict
     default: {}
   service:
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: Fail without changing anything while a major upgrade of this service is unfinished on the host.
     type: str
   requires:
@@ -229,7 +229,7 @@ data:
   type: bool
   returned: always
 found:
-  version_added: 0.3.0
+  version_added: 1.0.0
   description: The files in O(find) that contain their text.
   type: list
   elements: str

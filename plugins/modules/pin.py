@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: pin
 short_description: Record upstream's checksums and image digests in a site's lock file
-version_added: 0.3.0
+version_added: 1.0.0
 author: [Holdfast founders (@holdfast)]
 description:
   - Reads upstream's checksum files and the registries' manifests, and adds the missing pins under the key C(pins).

@@ -33,7 +33,7 @@ options:
     description: The number of the off-site repository, which must be readable. V(0) if there is none.
     type: int
     default: 0
-    version_added: 0.3.0
+    version_added: 1.0.0
   confirm_data_loss:
     description:
       - Names for which permanent data loss is confirmed. This module uses C(postgresql/) followed by the identifier

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: postgresql_standby
 short_description: Attach a standby site to a PostgreSQL cluster, and fail over between the two
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 description:

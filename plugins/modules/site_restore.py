@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: site_restore
 short_description: Plan the restore of a whole site, and track its progress
-version_added: 0.3.0
+version_added: 1.0.0
 author:
   - Holdfast founders (@holdfast)
 description:

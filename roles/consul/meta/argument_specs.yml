@@ -41,7 +41,7 @@ argument_specs:
           keeps its version until an upgrade.
         type: str
         default: ''
-        version_added: 0.3.0
+        version_added: 1.0.0
       consul_mirror_url:
         description: URL of a web server that serves the mirror directory. If empty, the controller uploads the binary.
         type: str

@@ -36,7 +36,7 @@ argument_specs:
           `key` (armored, or its URL) and the key''s `fingerprint`. An empty mapping turns it off. Defaults to Elastic''s
           repository for the major version of elasticsearch_version, or for 8.'
         type: dict
-        version_added: 0.3.0
+        version_added: 1.0.0
       elasticsearch_http_port:
         description: HTTP port for clients.
         type: int

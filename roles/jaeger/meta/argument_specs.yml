@@ -20,12 +20,12 @@ argument_specs:
       jaeger_version:
         description: Exact version, such as 2.14.1. If empty, the lock file decides.
         type: str
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: ''
       jaeger_verify_ui:
         description: Whether `verify` requires the web UI, which a source build lacks. True except in a lab.
         type: bool
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: true
       jaeger_mirror_url:
         description: Mirror URL for the Jaeger binary. If empty, the controller uploads it.
@@ -38,5 +38,5 @@ argument_specs:
   upgrade:
     short_description: Upgrade Jaeger to the site's version
     description: Takes the variables of the entry point main. Restarts one member at a time, while all others respond.
-    version_added: 0.3.0
+    version_added: 1.0.0
     options: {}

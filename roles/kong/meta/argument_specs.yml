@@ -8,20 +8,20 @@ argument_specs:
         description: 'Version or series to pin installations and upgrades to, quoted: "3.9.3" or "3.9". Empty allows the latest.
           Only the `upgrade` playbook changes an installed version.'
         type: raw
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: ''
       kong_repository_fingerprint:
         description: Fingerprint of the key that signs the vendor's repository, which is used only if this is set. Each minor
           version has its own key.
         type: str
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: ''
       kong_repository:
         description: 'The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`,
           `key` (armored, or its URL) and the key''s `fingerprint`. Defaults to the vendor''s repository for the minor version
           in kong_version, or for 3.9. An empty mapping turns it off.'
         type: dict
-        version_added: 0.3.0
+        version_added: 1.0.0
       kong_services:
         description: Services by name, each with its backends (a `service` of this site, or servers in `to`), `routes` and
           `plugins`. See docs/services/kong.md for all keys.

@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Prepare a node to take requests from the site's edge
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: The variables of defaults/main.yml, with their types.
     options:
       kubernetes_gateway_members:

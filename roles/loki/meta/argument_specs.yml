@@ -16,13 +16,13 @@ argument_specs:
         description: 'Version or series of Loki 3 to pin installations and upgrades to, quoted: "3.7.6", "3.7" or "3". Only
           the `upgrade` playbook changes an installed version, and a new member always gets the version of the others.'
         type: raw
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: '3'
       loki_repository:
         description: 'The apt repository for hosts that have no other source for the package: `uris`, `suites`, `components`,
           `key` (armored, or its URL) and the key''s `fingerprint`. An empty mapping turns it off.'
         type: dict
-        version_added: 0.3.0
+        version_added: 1.0.0
         default:
           uris: https://apt.grafana.com
           suites: stable
@@ -60,7 +60,7 @@ argument_specs:
     options: {}
   upgrade:
     short_description: Upgrade Loki, one member at a time
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: Takes the variables of the entry point main. Installs the latest package that loki_version allows.
     options: {}
   remove:

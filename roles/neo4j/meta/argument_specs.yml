@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Run Neo4j's community edition as a single server
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: The variables of defaults/main.yml, with their types.
     options:
       neo4j_users:

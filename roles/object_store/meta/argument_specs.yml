@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Run an S3 object store across three zones
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: The variables of defaults/main.yml, with their types.
     options:
       object_store_buckets:

@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Serve language models with Ollama, behind TLS and API keys
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: The variables of defaults/main.yml, with their types.
     options:
       ollama_models:

@@ -377,17 +377,17 @@ argument_specs:
         description: The major version to upgrade to, with downtime. It must equal postgresql_version; 0 selects a rolling
           upgrade. Set it on the command line only.
         type: int
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: 0
       postgresql_upgrade_preflight:
         description: Whether a major upgrade only installs the packages and runs its preflight checks.
         type: bool
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: false
       postgresql_upgrade_rollback:
         description: Whether to roll back the latest major upgrade. Set it on the command line only.
         type: bool
-        version_added: 0.3.0
+        version_added: 1.0.0
         default: false
   backup:
     short_description: Take a full backup to every backup store now

@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Schedule the backups of a cluster's volumes
-    version_added: 0.3.0
+    version_added: 1.0.0
     description: The variables of defaults/main.yml, with their types.
     options:
       velero_hours:
