@@ -14,11 +14,13 @@ import pika
 from redis.sentinel import Sentinel
 
 TLS = ssl.create_default_context(cafile=environ["SITE_CA"])
+CONNECT_TIMEOUT = 1  # seconds that a server in a failed zone delays a request, before the client tries the next
 _REDIS = {
     "username": environ["REDIS_USERNAME"],
     "password": environ["REDIS_PASSWORD"],
     "ssl": True,
     "ssl_ca_certs": environ["SITE_CA"],
+    "socket_connect_timeout": CONNECT_TIMEOUT,
     "socket_timeout": 5,
 }
 _SENTINELS = [(address, int(environ["REDIS_SENTINEL_PORT"])) for address in environ["REDIS_ADDRESSES"].split(",")]
@@ -34,6 +36,7 @@ def publish(message: dict[str, object]) -> None:
         environ["RABBITMQ_VHOST"],
         pika.PlainCredentials(environ["RABBITMQ_USERNAME"], environ["RABBITMQ_PASSWORD"]),
         ssl_options=pika.SSLOptions(TLS, environ["RABBITMQ_HOST"]),
+        socket_timeout=CONNECT_TIMEOUT,
     )
     with pika.BlockingConnection(parameters) as connection:
         channel = connection.channel()
