@@ -48,7 +48,7 @@ scenarios:
   operations: {minutes: 11, mirror: *full}
   operations_maintenance: {minutes: 16, mirror: *full}
   pgvector: {minutes: 5}
-  platform: {mirror: *full, command: npm}
+  platform: {minutes: 48, mirror: *full, command: npm}
   postgresql: {minutes: 15}
   postgresql_maintenance: {minutes: 13}
   postgresql_upgrade: {minutes: 13}
