@@ -110,10 +110,15 @@ class Site:
         groups = {name: {"hosts": {"control": {}}} for name in services}
         self.write("hosts.json", json.dumps({"all": {"hosts": {"control": settings | variables}, "children": groups}}))
         self.write("play.yml", json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
+        environment = {
+            "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"),
+            "ANSIBLE_PIPELINING": "1",
+            "ANSIBLE_STDOUT_CALLBACK": "default",  # tests read its recap, and `make` selects another callback
+        }
         return subprocess.Popen(
             [BIN_DIRECTORY / "ansible-playbook", "-i", "hosts.json", "play.yml", *options],
             cwd=self.directory,
-            env={**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "collections"), "ANSIBLE_PIPELINING": "1"},
+            env=os.environ | environment,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
