@@ -56,10 +56,11 @@ def test_secrets_are_readable_only_by_their_owners(search: Search, host: str) ->
     assert search.lab.run(host, grep, search.admin[1]) == "", "the administrator's password is in a file"
 
 
-def test_the_jvm_uses_a_truststore_with_the_declared_ca(search: Search) -> None:
-    store = "/etc/elasticsearch/truststore"
+def test_the_jvm_uses_a_truststore_only_for_a_declared_ca(search: Search) -> None:
+    store, declared = "/etc/elasticsearch/truststore", search.lab.inventory / "files/storage-ca.crt"
     for node in search.admin_get("/_nodes/jvm")["nodes"].values():
-        assert f"-Djavax.net.ssl.trustStore={store}" in node["jvm"]["input_arguments"]
-    export = f"echo | runuser -u elasticsearch -- keytool -exportcert -rfc -alias holdfast-0 -keystore {store}"
-    declared = (search.lab.inventory / "files/storage-ca.crt").read_text(encoding="utf-8")
-    assert "".join(declared.split()) in "".join(search.lab.run(MEMBERS[0], export).split())
+        assert (f"-Djavax.net.ssl.trustStore={store}" in node["jvm"]["input_arguments"]) == declared.exists()
+    if declared.exists():
+        export = f"echo | runuser -u elasticsearch -- keytool -exportcert -rfc -alias holdfast-0 -keystore {store}"
+        certificate = "".join(declared.read_text(encoding="utf-8").split())
+        assert certificate in "".join(search.lab.run(MEMBERS[0], export).split())

@@ -23,10 +23,11 @@ INTERMITTENT = {
     "otelcol_exporter_send_failed_log_records",
     "otelcol_exporter_send_failed_spans",
 }
-#: Series of features that no lab has: RAID, remote write, Redis Cluster, ILM, shovels and RabbitMQ 4.2.
+#: Series of features that no lab with Prometheus has: RAID, remote write, Redis Cluster, ILM, shovels, RabbitMQ 4.2, an
+#: off-site bucket and a standby site.
 OPTIONAL = re.compile(
     r"node_md_|prometheus_remote_storage_|redis_cluster_(?!enabled)|elasticsearch_(ilm|clustersettings)_|rabbitmq_shovel_"
-    r"|rabbitmq_detailed_raft_term$"
+    r"|rabbitmq_detailed_raft_term$|holdfast_offsite_|holdfast_standby"
 )
 #: Alerts about the disk and memory that a lab shares with the machine, and about the pager before it was listening.
 IGNORED = "AlertsUndelivered|Disk.*|ElasticsearchDiskWatermark|HostMemoryLow|OomKill"
