@@ -69,7 +69,7 @@ class Server:
         return response.json().get("access_token", "")
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def keycloak(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """Return a server with only a temporary administrator."""
     if not shutil.which("java"):
