@@ -19,7 +19,8 @@ HOST = "app-c1"
 OWNED = (
     "/etc/ssh/sshd_config.d /etc/nftables.conf /etc/nftables.d /etc/sudoers.d /etc/chrony /etc/systemd/journald.conf.d"
 )
-
+# Stop sshd first: a running unit must not get a new alias.
+ENABLE_SSHD = "systemctl stop ssh.service; systemctl enable -q --now ssh.service"
 
 # Changes that a run would make if it did not validate first: a new account and a new host name.
 KEY = "ssh-ed25519 AAAA ada@laptop"
@@ -99,10 +100,25 @@ def test_socket_activated_sshd_gets_new_settings(lab: RunningLab) -> None:
             result = run(lab, {"base_ssh_forwarding": allowed})
             assert result.returncode == 0, result.stdout
             assert lab.run(HOST, "systemctl is-active ssh.socket ssh.service").split() == ["active", "active"]
+            assert lab.run(HOST, "pgrep -fc '^sshd: .*listener'").strip() == "1"
             banner = subprocess.run(forward, input=b"", capture_output=True, check=False, timeout=30).stdout
             assert banner.startswith(b"SSH-2.0") == allowed
     finally:
-        lab.run(HOST, "systemctl disable -q --now ssh.socket; systemctl enable -q ssh.service; systemctl restart ssh")
+        lab.run(HOST, f"systemctl disable -q --now ssh.socket; {ENABLE_SSHD}")
+
+
+def test_running_sshd_is_enabled_without_losing_its_state(lab: RunningLab) -> None:
+    """A new alias can corrupt the state of a running unit at the next reload: systemd issue 38817."""
+    show = "systemctl show --value -p MainPID,ActiveState,UnitFileState ssh.service"
+    before = lab.run(HOST, show)
+    lab.run(HOST, "systemctl disable -q ssh.service")
+    try:
+        result = run(lab, {})
+        assert result.returncode == 0, result.stdout
+        assert lab.run(HOST, show) == before
+        assert "sshd.service" not in lab.run(HOST, "ls /etc/systemd/system").split()
+    finally:
+        lab.run(HOST, ENABLE_SSHD)
 
 
 def test_administrator_is_added_and_removed(lab: RunningLab, tmp_path: Path) -> None:

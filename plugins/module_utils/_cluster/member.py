@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 from .._host.journal import last_log_lines
@@ -18,6 +19,8 @@ from . import rest
 
 #: Properties that list the units which start a unit.
 STARTERS = ("WantedBy", "RequiredBy", "TriggeredBy", "UpheldBy")
+#: Where `systemctl enable` creates a unit's aliases.
+UNIT_DIRECTORY = Path("/etc/systemd/system")
 EFFECT_PRIORITY = {"none": 0, "reload": 1, "restart": 2}
 #: The module options that describe an HTTP endpoint. They are the first fields of `Ready`.
 ENDPOINT: dict[str, Any] = {
@@ -48,6 +51,11 @@ class Unit:
     def lacks_autostart(self) -> bool:
         """Whether the unit would not start after a reboot: it cannot be enabled, and no other unit wants it."""
         return self.enabled == "static" and self.kind != "oneshot" and not self.starters
+
+    @property
+    def is_active(self) -> bool:
+        """Whether the unit may have processes: it is neither stopped nor failed."""
+        return self.active not in ("inactive", "failed", "")
 
     @property
     def is_running(self) -> bool:
@@ -108,7 +116,7 @@ def plan_stop(units: Sequence[Unit]) -> list[Step]:
     """Return the steps that stop and disable the units, in reverse order. Missing units are skipped."""
     steps: list[Step] = []
     for unit in reversed(units):
-        if unit.active not in ("inactive", "failed", ""):
+        if unit.is_active:
             steps.append(Step("stop", unit.name))
         if unit.enabled == "enabled":
             steps.append(Step("disable", unit.name))
@@ -167,6 +175,21 @@ def probe(ready: Ready, timeout: float = 5) -> str:
     return "" if status in ready.statuses else f"{ready.url}: status {status}"
 
 
+def enable_units(units: Sequence[Unit]) -> None:
+    """Enable the units without reloading systemd. A unit that is active does not get its aliases.
+
+    At the next reload, a new alias can overwrite the state of an active unit (systemd issue 38817). systemd then loses
+    the unit's processes, or crashes. With ssh.service and its alias sshd.service, that ends SSH access.
+    """
+    before = set(UNIT_DIRECTORY.iterdir())
+    # Online, each unit would cost up to three reloads.
+    run(["systemctl", "enable", "--", *(unit.name for unit in units)], env={"SYSTEMD_OFFLINE": "1"})
+    active = {unit.name for unit in units if unit.is_active}
+    for link in set(UNIT_DIRECTORY.iterdir()) - before:
+        if link.is_symlink() and link.name not in active and link.readlink().name in active:
+            link.unlink()
+
+
 def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[Unit], list[Step]]:
     """Enable the units and reload systemd at most once. Returns the units and the steps performed.
 
@@ -174,8 +197,8 @@ def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[
     """
     units = read_units(names)
     steps = [step for step in plan(units, {}) if step.verb == "enable"] if enable else []
-    if steps:  # online, each unit would cost up to three reloads
-        run(["systemctl", "enable", "--", *(step.unit for step in steps)], env={"SYSTEMD_OFFLINE": "1"})
+    if steps:
+        enable_units([unit for unit in units if Step("enable", unit.name) in steps])
     if steps or changed or any(unit.stale == "yes" for unit in units):
         run(["systemctl", "daemon-reload"])
         units = read_units(names)
