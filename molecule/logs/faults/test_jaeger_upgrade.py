@@ -27,7 +27,8 @@ RUNNING = "readlink /proc/$(systemctl show -P MainPID holdfast-jaeger)/exe"
 def newer(tmp_path: Path) -> Iterator[dict[str, str]]:
     """Yield the variables that select the next version, and a mirror that has it."""
     architecture = elf.host_architecture(platform.machine())
-    locked, chosen = lock.load().artifacts["jaeger"], lock.load(chosen=lambda *_: NEXT).artifacts["jaeger"]
+    locked = lock.load().artifacts["jaeger"]
+    chosen = lock.load(chosen=lambda name, _: NEXT if name == "jaeger" else "").artifacts["jaeger"]
     built = mirror.Mirror(mirror.resolve_directory(), architecture, "build").directory_for(locked, "build")
     (directory := mirror.Mirror(tmp_path, architecture, "release").directory_for(chosen)).mkdir()
     binary, archive = directory / "jaeger", directory / "jaeger.tar"
