@@ -38,7 +38,7 @@ bugfixes:
   - Alerts - ``BackupTooOld`` fires for a PostgreSQL backup store that stays down, ``RedisClusterDown`` for a shard without a primary, and
     ``CertificateExpiringSoon`` for Elasticsearch's certificate.
   - rabbitmq - RabbitMQ 4.3's internal exchanges are reconciled and backed up. Objects can be deleted after a rotation of the administrator, and removing a
-    definitions file no longer fails later deployments.
+    definitions file no longer fails later deployments. Inter-node TLS trusts a new CA at once.
   - kubernetes - a worker can replace a lost one with the same name. Manifests can contain emoji, ``53:53`` and ``0o644``. The firewall no longer crashes
     kube-proxy's ``nft``.
   - Clusters - several etcd members can join in one run, a Redis Cluster member can join while others restart, and a single Elasticsearch member passes
