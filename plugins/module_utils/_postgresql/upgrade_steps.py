@@ -73,7 +73,7 @@ def inspect(params: Params) -> rules.Member:
         operation=operation,
         marked=unfinished.is_marked(SERVICE),
         restoring=restore_steps.RECORD.exists(),
-        stopped=patroni.load == "masked" and patroni.active in ("inactive", "failed"),
+        stopped=patroni.load == "masked" and not patroni.is_active,
     )
     if not (operation and operation.phase == "stopping" and str(operation.old) in state.data):
         return state
