@@ -47,6 +47,7 @@ bugfixes:
   - The audit log names every secret of a rotation, not only the first 200 characters of the list.
   - Logs - large integers keep their digits, and a backlog reaches Loki with its original timestamps.
   - Check mode - it waits for a leader election, and warns if it cannot read a cluster.
+  - A reload of nginx, Kong or HAProxy waits until the new configuration is served, and fails if the server does not apply it.
   - base - SSH settings apply with socket activation, and enabling a running ``ssh.service`` no longer ends SSH access.
   - Installation - ``requirements.txt`` includes passlib, Jaeger's download URL is correct, and keepalived deploys on Debian 12.
   - The inventory of a lab that is not running no longer connects to its declared addresses, which other machines may have.

@@ -61,7 +61,8 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.run import Failed, run
+from ..module_utils._host.processes import main_pid
+from ..module_utils._host.run import Failed
 from ..module_utils._logs import sandbox
 
 
@@ -79,8 +80,8 @@ def main() -> None:
         if not Path(sandbox.directory(pattern)).is_dir():
             module.warn(f"{pattern}: no logs are collected yet, because {sandbox.directory(pattern)} does not exist")
     try:
-        pid = run(["systemctl", "show", "--property=MainPID", "--value", "--", unit]).out.strip()
-        problems = [f"{unit} is not running"] if pid == "0" else sandbox.hidden(patterns, pid)
+        pid = main_pid(unit)
+        problems = sandbox.hidden(patterns, str(pid)) if pid else [f"{unit} is not running"]
     except Failed as error:
         problems = [str(error)]
     if problems:

@@ -16,6 +16,7 @@ description:
   - Enables and starts the units, applies the effects that a bundle reported, and waits until the member is ready.
     Patroni is also restarted if it still runs under the host's previous name. Warns about units that would not start
     after a reboot.
+  - After a reload of nginx, Kong or HAProxy, waits until only the new workers accept connections.
   - An effect stays pending in the bundle's state on the host until this module has applied it, so an interrupted run
     loses no effects.
   - Fails without starting units that a restore keeps stopped. The restore itself sets O(restoring=true).
@@ -109,7 +110,7 @@ options:
     type: bool
     default: false
   timeout:
-    description: Seconds to wait for the member to become ready, and then again for it to be back in sync.
+    description: Seconds to wait for each step, for the member to become ready, and for it to be back in sync.
     type: int
     default: 120
 """

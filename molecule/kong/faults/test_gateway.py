@@ -107,7 +107,7 @@ def test_trusted_proxy_and_remote_admin_api(gate: Gateway) -> None:
     assert gate.get(host, "office", "/", headers).echo["x-real-ip"] != "192.0.2.7"
     variables = {"kong_trusted_ips": "10.0.0.0/8", "kong_admin_remote": True}
     assert_succeeded(gate.play("site", "--limit", host, "-e", json.dumps(variables)))
-    eventually(lambda: gate.get(host, "office", "/", headers).echo["x-real-ip"] == "192.0.2.7", 20, "proxy is trusted")
+    assert gate.get(host, "office", "/", headers).echo["x-real-ip"] == "192.0.2.7"
     assert f"{gate.lab.address(host)}:8444" in gate.lab.run(host, "ss -Hltn")
 
 

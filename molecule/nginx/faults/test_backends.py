@@ -69,7 +69,6 @@ def shop(office: Edge) -> Iterator[Edge]:
     }
     try:
         assert_succeeded(office.deploy(nginx_sites={"shop": {"paths": paths}}))
-        eventually(lambda: status(office, "/") == 200, 10, "nginx has reloaded")
         yield office
     finally:
         office.lab.run(office.hosts[0], CLEAN)

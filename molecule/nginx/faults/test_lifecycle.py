@@ -13,7 +13,6 @@ import pytest
 
 from molecule.nginx.conftest import Edge, Response
 from tests.runs import assert_succeeded
-from tests.waiting import eventually
 
 TO = {"to": "http://127.0.0.1:8099"}
 LONG = "customer-portal-of-the-staging-environment.in-the-frankfurt-data-center"
@@ -110,11 +109,11 @@ def test_a_site_converges(office: Edge, stage: int, variables: dict[str, Any]) -
         return office.get(office.hosts[0], "shop", path, **more)
 
     assert_succeeded(office.deploy(**variables))
-    eventually(lambda: certificate_covers(office, LONG) == (stage == 1), 10, "nginx has reloaded")
+    assert certificate_covers(office, LONG) == (stage == 1)
     assert {name: row[0](get) for name, row in EXPECTED.items()} == {name: row[stage] for name, row in EXPECTED.items()}
 
 
 def test_a_deleted_site_is_gone(office: Edge) -> None:
     assert_succeeded(office.deploy())
-    eventually(lambda: not certificate_covers(office, "shop"), 10, "the certificate no longer includes the name")
+    assert not certificate_covers(office, "shop")
     assert office.get(office.hosts[0], "office", "/", Host="shop.edge.internal").status == 404

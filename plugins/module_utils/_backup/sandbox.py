@@ -21,6 +21,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from .._host.journal import last_log_lines
+from .._host.processes import main_pid
 from .._host.run import Failed, run
 from .._host.wait import until
 
@@ -118,7 +119,7 @@ def _await_ready(unit: str, probe: Callable[[], object], seconds: float) -> None
         try:
             probe()
         except Failed as error:
-            if not _main_pid(unit):
+            if not main_pid(unit):
                 raise Failed(f"the temporary server exited:\n{last_log_lines(unit)}") from error
             return str(error)
         return ""
@@ -143,10 +144,6 @@ def _set_network(descriptor: int) -> None:
         raise Failed(f"cannot enter the drill's network namespace: {os.strerror(ctypes.get_errno())}")
 
 
-def _main_pid(unit: str) -> int:
-    return int(run(["systemctl", "show", "--property=MainPID", "--value", unit]).out)
-
-
 def _remove(name: str, directory: Path) -> None:
     run(["systemctl", "stop", f"{name}-server.service", f"{name}.service"], check=False)
     shutil.rmtree(directory, ignore_errors=True)
@@ -168,7 +165,7 @@ def sandbox(name: str, directory: Path) -> Iterator[Sandbox]:
         with subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT, text=True) as anchor:  # noqa: S603
             if (line := next(iter(anchor.stdout or ()), "").strip()) != "ready":
                 raise Failed(f"cannot create the drill's sandbox: {line or last_log_lines(name)}")
-            pid = _main_pid(f"{name}.service")
+            pid = main_pid(f"{name}.service")
             # Without the privileges for a namespace, systemd logs a warning and starts the unit anyway.
             if any(Path(f"/proc/{pid}/ns", kind).samefile(Path("/proc/self/ns", kind)) for kind in ("net", "mnt")):
                 raise Failed("this host cannot isolate a drill: systemd may not create network and mount namespaces")

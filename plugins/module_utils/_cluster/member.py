@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from .._host import processes
 from .._host.journal import last_log_lines
 from .._host.run import Failed, run
 from . import rest
@@ -206,7 +207,14 @@ def prepare(names: Sequence[str], *, enable: bool, changed: bool) -> tuple[list[
 
 
 def apply_step(step: Step, timeout: float) -> None:
-    """Apply one step. Raises Failed with the unit's last log lines."""
+    """Apply one step. A reload of nginx, Kong or HAProxy ends when it has taken effect. Raises Failed."""
+    master = processes.main_pid(step.unit) if step.verb == "reload" else 0
+    with processes.reloading(step.unit, master, timeout):
+        _systemctl(step, timeout)
+
+
+def _systemctl(step: Step, timeout: float) -> None:
+    """Run the step's command. Raises Failed with the unit's last log lines."""
     verb = "reload-or-restart" if step.verb == "reload" else step.verb
     result = run(["systemctl", verb, "--", step.unit], timeout=timeout, check=False)
     if result.status and step.verb in ("restart", "reload") and read_units([step.unit])[0].load == "not-found":

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+from .._host.processes import main_pid
 from .._host.run import Failed, run
 from .._host.version import parse
 from .client import HOME, Client
@@ -18,7 +19,7 @@ ADMIN = "/etc/kafka/admin.properties"
 
 def _running() -> Path | None:
     """Return the release of the running server, which is its working directory."""
-    pid = run(["systemctl", "show", "--property=MainPID", "--value", UNIT]).out.strip()
+    pid = main_pid(UNIT)
     try:
         return Path(f"/proc/{pid}/cwd").readlink()
     except OSError:
