@@ -22,8 +22,16 @@ def decrypted_secrets(output: str) -> int:
     return int(found[1])
 
 
-def live_secrets(cluster: Cluster) -> int:
-    return len(cluster.get_json("secrets --all-namespaces")["items"])
+def live_secrets(cluster: Cluster) -> set[str]:
+    """Return each Secret as namespace/name, once the two-minute token of `kubeadm init` has expired."""
+
+    def secrets() -> list[dict]:
+        return list(cluster.get_json("secrets --all-namespaces")["items"])
+
+    eventually(
+        lambda: not any("expiration" in secret.get("data", {}) for secret in secrets()), 180, "the token has expired"
+    )
+    return {"{namespace}/{name}".format(**secret["metadata"]) for secret in secrets()}
 
 
 @contextmanager
@@ -51,9 +59,9 @@ def test_a_drill_reads_the_backup_and_changes_nothing(cluster: Cluster) -> None:
     servers = "pgrep -x kube-apiserver; pgrep -x etcd"
     before = {host: lab.run(host, servers) for host in CONTROL}
 
-    assert decrypted_secrets(assert_succeeded(lab.make("drill", "SERVICE=kubernetes"))) == backed_up
+    assert decrypted_secrets(assert_succeeded(lab.make("drill", "SERVICE=kubernetes"))) == len(backed_up)
 
-    assert live_secrets(cluster) == backed_up + 1
+    assert live_secrets(cluster) == backed_up | {"drilled/after"}
     assert "drill-" not in cluster.kubectl("-n default get configmaps -o name")
     assert {host: lab.run(host, servers) for host in CONTROL} == before
     for host in CONTROL:
@@ -72,7 +80,7 @@ def test_backup_drill_and_drain_work_while_the_first_node_is_down(cluster: Clust
     cluster.reset_namespace("drilled")
     for name in ("first", "second", "third"):  # no earlier backup has as many
         cluster.kubectl(f"-n drilled create secret generic {name} --from-literal=word=xyzzy")
-    expected = live_secrets(cluster)
+    expected = len(live_secrets(cluster))
     with first_node_down(cluster):
         run("backup", "--tags", "kubernetes")
         assert decrypted_secrets(run("drill", "--tags", "kubernetes")) == expected
