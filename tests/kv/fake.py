@@ -33,6 +33,8 @@ class FakeKV:
         self.tokens: dict[str, list[str]] = {"root": ["*"]}
         self.sealed = False
         self.lose = ""
+        self.lagging = False  # reads miss the writes from now on, as on a standby of OpenBao
+        self.unread: dict[str, int] = {}  # how many versions of each entry the reads miss
         self.fail = 0  # every write gets this status
         self.requests: list[str] = []
         self.namespaces: set[str] = set()
@@ -141,7 +143,9 @@ class FakeKV:
         return self._write(name, json.loads(body)) if method == "POST" else self._read(name)
 
     def _read(self, name: str) -> tuple[int, Any]:
-        versions = self.entries.get(name)
+        versions = self.entries.get(name, [])
+        if self.lagging:
+            versions = versions[: len(versions) - self.unread.get(name, 0)]
         if not versions:
             return 404, {"errors": []}
         deleted = "" if versions[-1] is not None else "2026-11-21T09:00:00Z"
@@ -159,5 +163,6 @@ class FakeKV:
         if content["options"].get("cas") != len(versions):
             return 400, {"errors": ["check-and-set parameter did not match the current version"]}
         versions.append(content["data"])
-        self.times[name, len(versions)] = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%f000Z")
-        return None if lose else (200, {"data": {"version": len(versions)}})
+        self.unread[name] = self.unread.get(name, 0) + self.lagging
+        time = self.times[name, len(versions)] = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%f000Z")
+        return None if lose else (200, {"data": {"version": len(versions), "created_time": time}})

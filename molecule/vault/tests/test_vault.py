@@ -31,9 +31,6 @@ print(http.urlopen(request, context=tls).read().decode())"""
 def test_an_application_reaches_only_its_own_secrets(vault: Vault) -> None:
     shop = vault.shop()
     shop.secrets.kv.v2.create_or_update_secret("shop/payment", {"key": "sesame"})
-    for member in MEMBERS:
-        client = vault.client(member, shop.token)
-        eventually(lambda client=client: read(client, "shop/payment") == {"key": "sesame"}, 5, f"{member} has it")
     for path in ("secret/data/other", "holdfast/ledger", "sys/policies/acl/shop"):
         with pytest.raises(hvac.exceptions.Forbidden):
             shop.read(path)
@@ -44,6 +41,15 @@ def test_an_application_reaches_only_its_own_secrets(vault: Vault) -> None:
         log = vault.lab.run(vault.active(), f"cat /var/log/vault/{file}")
         assert "secret/data/shop/payment" in log
         assert "sesame" not in log
+
+
+def test_every_member_returns_the_latest_write(vault: Vault) -> None:
+    token = vault.shop().token
+    for member in MEMBERS:
+        client = vault.client(member, token)
+        for number in range(20):
+            client.secrets.kv.v2.create_or_update_secret("shop/counter", {"number": number})
+            assert read(client, "shop/counter") == {"number": number}, member
 
 
 def test_no_root_token_or_key_share_is_left(vault: Vault) -> None:

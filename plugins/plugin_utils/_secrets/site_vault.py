@@ -71,8 +71,7 @@ class SiteVault(VaultKV):
             stored = dict(self._newer(owner, entry))
             yield stored
             if stored != entry.secrets:
-                self._write(owner, stored, entry.version)
-                entry = self._entry(owner)
+                entry = self._write(owner, stored, entry.version)
             self._copy(owner, entry)
         self._update_cache(owner, stored)
 

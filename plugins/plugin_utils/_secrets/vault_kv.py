@@ -201,11 +201,12 @@ class VaultKV:
         secrets = {name: Secret.of(entry, f"{where}: {name}") for name, entry in content.items()}
         return Entry(secrets, version, body["data"]["metadata"].get("created_time", ""))
 
-    def _write(self, owner: str, held: Mapping[str, Secret], version: int) -> None:
+    def _write(self, owner: str, held: Mapping[str, Secret], version: int) -> Entry:
+        """Write an entry and return it. Reading it back could return the previous version: OpenBao's standbys lag."""
         path, where = self._path(owner), self.describe(owner)
         data = {name: held[name].as_data() for name in sorted(held)}
         try:
-            self._request(
+            body = self._request(
                 owner,
                 lambda client: client.secrets.kv.v2.create_or_update_secret(
                     path, data, cas=version, mount_point=self._mount
@@ -221,19 +222,21 @@ class VaultKV:
         except hvac.exceptions.InvalidPath:
             raise SecretsError(f"{where}: the path to write to does not exist; check secrets_kv.mount") from None
         except _UnavailableError as error:
-            self._check_write_outcome(owner, held, error)
+            return self._check_write_outcome(owner, held, error)
+        return Entry(dict(held), body["data"]["version"], body["data"].get("created_time", ""))
 
-    def _check_write_outcome(self, owner: str, held: Mapping[str, Secret], error: _UnavailableError) -> None:
-        """Determine whether a write that got no response was applied."""
+    def _check_write_outcome(self, owner: str, held: Mapping[str, Secret], error: _UnavailableError) -> Entry:
+        """Return the entry if a write that got no response was applied. Raises SecretsError."""
         try:
-            actual = self._entry(owner).secrets
+            actual = self._entry(owner)
         except SecretsError:
             raise SecretsError(
                 f"{error}. The server became unavailable during the write: the entry has either its old or its new "
                 "contents, never a mix. Run again when the server responds"
             ) from None
-        if actual != held:
+        if actual.secrets != held:
             raise SecretsError(f"{error}. Nothing was written; run again") from None
+        return actual
 
     def _check_mount(self) -> None:
         """Raise SecretsError unless the mount is a KV version 2 engine. Called only when a path is missing."""

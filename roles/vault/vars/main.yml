@@ -60,8 +60,9 @@ __vault_directories:
   /var/log/vault/secondary: "{{ __vault_directory }}"
 
 # The server configuration: defaults, then the site's settings, then the reserved settings.
+# Clients reach any member, and a standby of OpenBao that served reads could miss their latest write.
 __vault_configuration: >-
-  {{ __vault_default_settings | combine({'audit': __vault_audit} if __vault_openbao else {'disable_mlock': true})
+  {{ __vault_default_settings | combine({'audit': __vault_audit, 'disable_standby_reads': true} if __vault_openbao else {'disable_mlock': true})
      | combine(vault_settings | holdfast.platform.unreserved('vault_settings', __vault_reserved_settings | combine({'seal': '', 'audit': ''})), recursive=true)
      | combine(__vault_reserved_settings, {} if vault_unseal == 'run' else {'seal': {vault_unseal: __vault_seal}}) }}
 __vault_default_settings:

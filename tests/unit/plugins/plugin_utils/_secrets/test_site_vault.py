@@ -101,6 +101,23 @@ def test_a_restored_server_gets_the_newer_file_and_an_older_checkout_accepts_it(
     assert stale.values() == ("fourth",) * 3
 
 
+def test_a_server_whose_reads_lag_behind_its_writes_never_reverts_the_file(one: Controller) -> None:
+    one.put("first")
+    one.server.lagging = True
+    one.put("second")
+    assert one.values() == ("second", "second", "first")
+    one.server.lagging = False
+    assert one.values() == ("second",) * 3
+
+
+def test_a_write_whose_response_is_lost_reaches_the_file(one: Controller) -> None:
+    one.put("first")
+    one.server.lose = "after"
+    one.put("second")
+    assert one.values() == ("second",) * 3
+    assert (one.files.directory / "etcd.version").read_text().split() == ["2", one.server.times[f"{PATH}/etcd", 2]]
+
+
 @pytest.mark.parametrize("recorded", [True, False])
 def test_a_file_that_changed_without_the_server_is_never_overwritten(one: Controller, recorded: bool) -> None:
     one.put("first")
