@@ -27,6 +27,24 @@ def test_a_session_works_on_every_member_and_has_the_groups_roles(keycloak: Keyc
         assert (claims["groups"], claims["resource_access"]["shop"]["roles"]) == (["/sales"], ["manager"])
 
 
+def test_a_login_waits_for_postgresqls_replica(keycloak: Keycloak) -> None:
+    keycloak.add_user("robin")
+    record_commit_mode = """
+        CREATE SCHEMA probe;
+        CREATE TABLE probe.commits (mode text);
+        CREATE FUNCTION probe.record() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
+            $$BEGIN INSERT INTO probe.commits VALUES (current_setting('synchronous_commit')); RETURN NULL; END$$;
+        CREATE CONSTRAINT TRIGGER probe AFTER INSERT ON offline_user_session INITIALLY DEFERRED
+            FOR EACH ROW EXECUTE FUNCTION probe.record();
+    """
+    keycloak.sql(record_commit_mode, database="keycloak")
+    try:
+        keycloak.log_in("robin")
+        assert keycloak.sql("SELECT DISTINCT mode FROM probe.commits", database="keycloak") == "on"
+    finally:
+        keycloak.sql("DROP SCHEMA probe CASCADE", database="keycloak")
+
+
 def test_people_log_in_with_a_browser(keycloak: Keycloak) -> None:
     keycloak.add_user("kim")
     with interactive({NAME: keycloak.lab.address("edge-c1")}) as browser:

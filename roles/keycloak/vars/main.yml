@@ -62,6 +62,7 @@ __keycloak_default_settings:
   truststore-paths: "{{ __keycloak_pki }}/ca.crt"
   log-level-org.postgresql.ssl.PGjdbcHostnameVerifier: "off"      # it logs every member that is not the leader
   shutdown-delay: 3s                # proxies close their connections during this time
+  spi-connections-jpa--quarkus--async-commit: false      # a failover would lose the latest sessions and token revocations
 __keycloak_reserved_settings:
   hostname: "{{ keycloak_url }}"
   http-host: "{{ __keycloak_self.address }}"
