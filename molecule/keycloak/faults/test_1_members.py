@@ -58,7 +58,8 @@ def test_sessions_survive_the_loss_of_the_zone_with_postgresqls_leader(keycloak:
         )
         assert keycloak.holdfast.services()["keycloak"]["state"] == "degraded"
         refused = keycloak.deploy("--limit", "app-c1", keycloak_heap="400MiB")
-        assert f"app-c1 cannot be stopped now: app-{zone}1 is not ready" in refused.stdout, refused.stdout
+        assert "app-c1 cannot be stopped now" in refused.stdout, refused.stdout
+        assert f"app-{zone}1 is not ready" in " ".join(refused.stdout.split())
         assert ROLLED_BACK in refused.stdout
     finally:
         keycloak.lab.lab.zone_heal(zone)

@@ -22,6 +22,11 @@ class Member:
     problem: str
     size: int = 0
 
+    @property
+    def serving(self) -> bool:
+        """Whether it serves logins. It does while it finds no coordinator, as all members can after a zone's loss."""
+        return self.problem in {"", "Keycloak cluster health check failed"}
+
 
 def query(url: str, ca: str) -> Member:
     """Ask a member on its management port."""
@@ -55,6 +60,14 @@ def split(members: Mapping[str, Member]) -> list[str]:
     ]
 
 
+class State(replicas.State):
+    """The members' problems. One that serves logins is not down, even if it is not ready."""
+
+    def down(self, name: str) -> bool:
+        """Return whether the member serves no logins."""
+        return not Member(self.answers[name]).serving
+
+
 class Adapter:
     """The guard's connection to the members."""
 
@@ -65,10 +78,10 @@ class Adapter:
         """Store the management URLs of the `guard` option."""
         self.urls, self.ca = options["members"], options["access"]["ca"]
 
-    def load(self) -> replicas.State:
+    def load(self) -> State:
         """Query all members."""
         members = {name: query(url, self.ca) for name, url in self.urls.items()}
-        return replicas.State({name: member.problem for name, member in members.items()}, split(members))
+        return State({name: member.problem for name, member in members.items()}, split(members))
 
     def switch_over(self, name: str, successor: str) -> None:
         """Do nothing: there is no leader."""

@@ -13,7 +13,7 @@ from .._cluster import rest
 from .._cluster.hooks import Hooks
 from .._host.login import Login, Refused
 from .._host.run import Failed
-from .._status.report import Report, down
+from .._status.report import Report
 from . import client, cluster
 
 
@@ -21,7 +21,7 @@ def report(guard: Mapping[str, Any], _service: str) -> Report:
     """Query the member."""
     member, expected = cluster.query(guard["members"][guard["name"]], guard["access"]["ca"]), len(guard["members"])
     if member.problem:
-        return down(member.problem)
+        return Report(serving=member.serving, problems=[member.problem])
     return Report(problems=[f"sees {member.size} of {expected} members"] if member.size < expected else [])
 
 

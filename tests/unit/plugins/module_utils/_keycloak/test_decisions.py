@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.module_utils._keycloak import builds, cluster, model, state
@@ -42,6 +44,21 @@ def test_only_holdfasts_signing_keys_and_temporary_administrators_are_removed() 
 def test_ready_members_must_all_see_each_other(sizes: tuple[int, ...], split: int) -> None:
     members = {name: cluster.Member("" if size else "down", size) for name, size in zip("abc", sizes, strict=True)}
     assert len(cluster.split(members)) == split
+
+
+@pytest.mark.parametrize(
+    ("failed", "down"),
+    [
+        ([], False),
+        (["Keycloak cluster health check"], False),
+        (["Keycloak database connections async health check"], True),
+        (["Keycloak cluster health check", "Graceful Shutdown"], True),
+    ],
+)
+def test_a_member_that_only_misses_its_coordinator_is_still_guarded(failed: list[str], down: bool) -> None:
+    checks = [{"name": "Keycloak Initialized", "status": "UP"}, *({"name": name, "status": "DOWN"} for name in failed)]
+    problem = cluster._failed_checks(json.dumps({"checks": checks}).encode())
+    assert cluster.State({"a": problem, "b": "unreachable"}).down("a") is down
 
 
 def test_options_are_checked_against_the_usage() -> None:
