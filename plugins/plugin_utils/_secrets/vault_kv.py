@@ -235,7 +235,8 @@ class VaultKV:
                 "contents, never a mix. Run again when the server responds"
             ) from None
         if actual.secrets != held:
-            raise SecretsError(f"{error}. Nothing was written; run again") from None
+            # This is no proof: the server may apply the write later, or may have responded from a lagging standby.
+            raise SecretsError(f"{error}. The write was not confirmed; it is safe to run again") from None
         return actual
 
     def _check_mount(self) -> None:

@@ -40,7 +40,7 @@ def test_write_without_a_response_fails_only_if_it_was_not_stored(server: FakeKV
             server.lose = lose
     except SecretsError as error:
         message = str(error)
-    assert message == "" if stored else message.endswith("Nothing was written; run again")
+    assert message == "" if stored else message.endswith("The write was not confirmed; it is safe to run again")
     assert ("new" in store(server).read("etcd")) == stored
 
 
@@ -48,7 +48,7 @@ def test_full_server_disk_fails_the_write_and_keeps_the_old_state(server: FakeKV
     put(server, root=ONE)
     server.fail = 500
     with (
-        refused("no space left on device. Nothing was written; run again"),
+        refused("no space left on device. The write was not confirmed; it is safe to run again"),
         store(server).transaction("etcd") as secrets,
     ):
         secrets["new"] = ONE
