@@ -30,6 +30,7 @@ bugfixes:
     ignored with ``--due`` or ``--lost``. Rotations of backup keys and of Kong's, Grafana's and Elasticsearch's passwords could fail or time out.
   - Rolling operations - a restart of Kong or the Consul agents stops at the first failed member, and a reboot stops if a connection is lost (outage).
     Kong's control planes are always upgraded first.
+  - Guard - a member that missed a single health check was treated as down, and was restarted or rebooted without the lock or a check (outage).
   - Unreachable hosts - backups, drills and ``drain`` work while a member is down. ``logs``, ``remove``, ``evidence`` and drills fail if they reach no host.
     A connection to a frozen member fails after 15 s. An interrupted upgrade expires its silence.
   - postgresql - after a major upgrade or a confirmed data loss, WAL that the previous cluster needs no longer expires early (data loss). After a failover,

@@ -20,6 +20,8 @@ from .lock import Lock
 
 #: Seconds to wait for a blocking reason to clear before refusing: a member that has just started is not in sync yet.
 GRACE_PERIOD = 20
+#: Consecutive checks, a second apart, in which a member must be down: a busy member can miss a single one.
+DOWN_CHECKS = 3
 #: Seconds that the leader waits so that other members of the same run can queue for the lock first.
 LEADER_DELAY = 4
 #: Seconds for a switchover, until the old leader is in sync again: it archives its last WAL before it exits.
@@ -115,6 +117,17 @@ def activate(adapter: Adapter, name: str) -> None:
         adapter.activate(name)
 
 
+def load_confirmed(adapter: Adapter, name: str, clock: Clock = REAL) -> State:
+    """Load the state. The member is down in it only if it was down in DOWN_CHECKS consecutive checks."""
+    state = adapter.load()
+    for _ in range(DOWN_CHECKS - 1):
+        if not state.down(name):
+            break
+        clock.sleep(1)
+        state = adapter.load()
+    return state
+
+
 def wait_until_stoppable(
     adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL, transient_timeout: float = GRACE_PERIOD
 ) -> State:
@@ -125,7 +138,7 @@ def wait_until_stoppable(
     """
     start = clock.now()
     while True:
-        state = adapter.load()
+        state = load_confirmed(adapter, name, clock)
         reasons = state.reasons(name)
         if not reasons:
             return state
@@ -226,7 +239,7 @@ def stop(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], c
     A member that is already down needs neither the check nor the lock. Returns the new leader, or an empty string if
     there was no switchover. Raises Refused (nothing was changed) or Failed.
     """
-    if adapter.load().down(request.name):
+    if load_confirmed(adapter, request.name, clock).down(request.name):
         with lock.starting() if request.returns else nullcontext():
             act()
             if request.returns:

@@ -8,7 +8,7 @@ A member can be stopped while all others are ready and the service's check comma
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -19,14 +19,18 @@ from .member import Ready, probe
 
 @dataclass(frozen=True)
 class State:
-    """Each member's probe error (empty if it is ready), and the problems that the check command reports."""
+    """Each member's probe error (empty if it is ready), and the problems that the check command reports.
+
+    serving: the members that are known to serve requests, even if they are not ready.
+    """
 
     answers: Mapping[str, str]
     objections: Sequence[str] = ()
+    serving: Collection[str] = ()
 
     def down(self, name: str) -> bool:
-        """Return whether the member is not ready."""
-        return bool(self.answers[name])
+        """Return whether the member is neither ready nor serving."""
+        return bool(self.answers[name]) and name not in self.serving
 
     def is_leader(self, name: str) -> bool:  # noqa: ARG002 - the interface
         """Return False: there is no leader."""

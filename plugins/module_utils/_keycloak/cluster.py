@@ -60,14 +60,6 @@ def split(members: Mapping[str, Member]) -> list[str]:
     ]
 
 
-class State(replicas.State):
-    """The members' problems. One that serves logins is not down, even if it is not ready."""
-
-    def down(self, name: str) -> bool:
-        """Return whether the member serves no logins."""
-        return not Member(self.answers[name]).serving
-
-
 class Adapter:
     """The guard's connection to the members."""
 
@@ -78,10 +70,11 @@ class Adapter:
         """Store the management URLs of the `guard` option."""
         self.urls, self.ca = options["members"], options["access"]["ca"]
 
-    def load(self) -> State:
+    def load(self) -> replicas.State:
         """Query all members."""
         members = {name: query(url, self.ca) for name, url in self.urls.items()}
-        return State({name: member.problem for name, member in members.items()}, split(members))
+        serving = {name for name, member in members.items() if member.serving}
+        return replicas.State({name: member.problem for name, member in members.items()}, split(members), serving)
 
     def switch_over(self, name: str, successor: str) -> None:
         """Do nothing: there is no leader."""

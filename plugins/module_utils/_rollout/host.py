@@ -66,7 +66,9 @@ def take_down(
     The locks are left to expire: by then the other members see this one as down, and their guards refuse to stop them.
     Raises Failed, in which case act was not called.
     """
-    running = [member for member in members if not member.adapter.load().down(member.name)]
+    running = [
+        member for member in members if not guard.load_confirmed(member.adapter, member.name, clock).down(member.name)
+    ]
     moved = {}
     with ExitStack() as stack:
         for member in running:  # every controller takes them in this order, so two cannot deadlock

@@ -144,6 +144,28 @@ def test_member_that_is_down_skips_the_lock_and_checks() -> None:
     assert cluster.log == ["act"]
 
 
+@pytest.mark.parametrize("seconds", range(1, guard.DOWN_CHECKS))
+def test_member_that_is_briefly_unresponsive_is_guarded(seconds: int) -> None:
+    cluster = Cluster(is_down=True, objections=["c is down"], later={seconds: lambda c: setattr(c, "is_down", False)})
+    with pytest.raises(guard.Refused, match="c is down"):
+        cluster.stop()
+    assert "act" not in cluster.log
+
+
+def test_one_missed_check_under_the_lock_does_not_allow_the_stop() -> None:
+    """Most adapters report no reasons against stopping a member that is down."""
+
+    class Busy(Cluster):
+        def reasons(self, name: str) -> list[str]:
+            return [] if self.down(name) else self.objections
+
+    cluster = Busy(objections=["c is down"])
+    cluster.later = {5: lambda c: setattr(c, "is_down", True), 6: lambda c: setattr(c, "is_down", False)}
+    with pytest.raises(guard.Refused, match="c is down"):
+        cluster.stop()
+    assert "act" not in cluster.log
+
+
 def test_refusal_lists_all_reasons_and_stops_nothing() -> None:
     cluster = Cluster(objections=["c is down", "alarm NOSPACE"])
     with pytest.raises(guard.Refused, match=r"^a cannot be stopped now: c is down; alarm NOSPACE$") as refusal:

@@ -9,7 +9,7 @@ import json
 
 import pytest
 
-from ansible_collections.holdfast.platform.plugins.module_utils._keycloak import builds, cluster, model, state
+from ansible_collections.holdfast.platform.plugins.module_utils._keycloak import builds, cluster, hooks, model, state
 
 OWNED = {"attributes": {model.OWNED: ["true"]}}
 
@@ -55,10 +55,16 @@ def test_ready_members_must_all_see_each_other(sizes: tuple[int, ...], split: in
         (["Keycloak cluster health check", "Graceful Shutdown"], True),
     ],
 )
-def test_a_member_that_only_misses_its_coordinator_is_still_guarded(failed: list[str], down: bool) -> None:
+def test_a_member_that_only_misses_its_coordinator_is_not_down(
+    monkeypatch: pytest.MonkeyPatch, failed: list[str], down: bool
+) -> None:
     checks = [{"name": "Keycloak Initialized", "status": "UP"}, *({"name": name, "status": "DOWN"} for name in failed)]
     problem = cluster._failed_checks(json.dumps({"checks": checks}).encode())
-    assert cluster.State({"a": problem, "b": "unreachable"}).down("a") is down
+    members = {"a": cluster.Member(problem, 2), "b": cluster.Member("unreachable")}
+    monkeypatch.setattr(cluster, "query", lambda url, _ca: members[url])
+    options = {"name": "a", "members": {name: name for name in members}, "access": {"ca": ""}}
+    assert cluster.Adapter(options).load().down("a") is down
+    assert hooks.report(options, "keycloak").serving is not down
 
 
 def test_options_are_checked_against_the_usage() -> None:
