@@ -40,7 +40,7 @@ def test_only_a_valid_upgrade_changes_the_version_and_logs_are_kept(loki: LokiLo
     (version,), started, mark = versions(loki), processes(loki), secrets.token_hex(6)
     loki.write_log(loki.members[0], f"mark {mark}", "-t", "shop")
     eventually(lambda: loki.search(mark), 60, "the record has arrived")
-    for pin, message in (("3.0", "Loki cannot be downgraded"), ("3.999", "no newer version that matches")):
+    for pin, message in (("3.4", "Loki cannot be downgraded"), ("3.999", "no newer version that matches")):
         result = loki.lab.play(UPGRADE, "--tags", "loki", "-e", f"loki_version={pin}")
         assert (result.returncode != 0, message in result.stdout) == (True, True), result.stdout[-3000:]
     assert_succeeded(loki.lab.make("site", "ARGS=--tags loki"))
