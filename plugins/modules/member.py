@@ -98,6 +98,15 @@ options:
     type: str
     choices: [started, stopped]
     default: started
+  only_if_down:
+    version_added: 1.0.0
+    description:
+      - Whether to stop or restart the member only if O(guard) finds it down. Otherwise, the effects stay pending and
+        RV(deferred) is true.
+      - Use it in a task that starts the members of a service without a lock in parallel, and repeat the task with
+        C(throttle=1) for the deferred members.
+    type: bool
+    default: false
   failed_member:
     version_added: 1.0.0
     description:
@@ -147,6 +156,11 @@ successor:
   description: The new leader if this member was the leader. Empty if there was no switchover.
   type: str
   returned: always
+deferred:
+  description: Whether O(only_if_down) left the steps to a later task, because the member is up.
+  type: bool
+  returned: success
+  version_added: 1.0.0
 reasons:
   description: Why the cluster cannot tolerate losing the member. In check mode, why it currently could not.
   type: list

@@ -23,6 +23,8 @@ UNITS = {
     "steps-good": "[Service]\nExecStart=/bin/sleep infinity\nExecReload=/bin/true\n"
     "[Install]\nWantedBy=multi-user.target\n",
     "steps-bad": "[Service]\nType=notify\nExecStart=/bin/sh -c 'echo no such luck; exit 3'\n",
+    "steps-web": "[Service]\nExecStart=/usr/bin/python3 -m http.server -b 127.0.0.1 -d /usr/share/doc 18080\n"
+    "[Install]\nWantedBy=multi-user.target\n",
     "steps-idle": "[Unit]\nConditionPathExists=/no/such/path\n[Service]\nExecStart=/bin/sleep infinity\n",
 }
 #: Builds a package that ignores policy-rc.d and starts its service, as some vendor packages do. stdin: the unit file.
@@ -103,7 +105,7 @@ def test_missing_package_fails_and_is_named_in_the_output(step: Step) -> None:
 
 @pytest.fixture
 def units(lab: RunningLab) -> Iterator[None]:
-    """Installs three units. Afterwards removes them and the bundle state that records a pending restart."""
+    """Installs the units. Afterwards removes them and the bundle state that records a pending restart."""
     for name, text in UNITS.items():
         lab.ssh(HOST, f"printf %s {shlex.quote(text)} | sudo tee /etc/systemd/system/{name}.service")
     lab.ssh(HOST, "sudo systemctl daemon-reload")
@@ -145,6 +147,19 @@ def test_member_that_fails_to_start_reports_the_reason(step: Step, units: None, 
     result, _ = step("member", service="steps", units=[f"{unit}.service"])
     assert result.returncode == 2
     assert reason in result.stdout
+
+
+def test_only_if_down_defers_the_restart_of_a_member_that_is_up(lab: RunningLab, step: Step, units: None) -> None:
+    unit, up, down = "steps-web.service", "http://127.0.0.1:18080/", "http://127.0.0.1:18080/missing"
+    arguments = {"service": "steps", "units": [unit], "ready": {"url": up}}
+    assert step("member", **arguments)[1] == 1
+    process = lab.ssh(HOST, f"systemctl show -P InvocationID {unit}").stdout
+    access = dict.fromkeys(("ca", "certificate", "key"), "/unused")
+    for url, deferred in ((up, True), (down, False)):
+        guard = {"kind": "replicas", "name": HOST, "members": {HOST: url, "other": down}, "access": access}
+        result, changed = step("member", **arguments, effects={unit: "restart"}, guard=guard, only_if_down=True)
+        assert (result.returncode, changed) == (0, int(not deferred)), result.stdout
+        assert (lab.ssh(HOST, f"systemctl show -P InvocationID {unit}").stdout == process) is deferred
 
 
 def test_restart_stays_pending_until_it_succeeds(lab: RunningLab, step: Step, units: None) -> None:

@@ -38,6 +38,7 @@ ARGUMENTS: dict[str, Any] = {
     },
     "state": {"type": "str", "choices": ["started", "stopped"], "default": "started"},
     "guard": guard_spec.OPTION,
+    "only_if_down": {"type": "bool", "default": False},
     "failed_member": {"type": "str"},
     "restoring": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 120},
@@ -85,6 +86,14 @@ def predict(module: AnsibleModule, options: Mapping[str, Any] | None, services: 
     return refusals.predict(module, options, services.adapter(options), services.lock(options)) if options else []
 
 
+def is_deferred(params: Mapping[str, Any], steps: Sequence[member.Step], services: Services) -> bool:
+    """Return whether `only_if_down` leaves the steps to a later task, because they stop a member that is up."""
+    options = params["guard"]
+    if not (params["only_if_down"] and options and member.interrupted_units(steps)):
+        return False
+    return not guard.load_confirmed(services.adapter(options), options["name"]).down(options["name"])
+
+
 def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], services: Services) -> str:
     """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
     stops = member.interrupted_units(steps)
@@ -95,8 +104,8 @@ def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], servi
         return ""
     refusals.count(params["service"], 0)
     adapter, lock = services.adapter(params["guard"]), services.lock(params["guard"])
-    if not stops:
-        starts = any(step.verb == "start" and step.unit in adapter.units for step in steps)
+    if not stops or params["only_if_down"]:  # `is_deferred` has found the member down
+        starts = any(step.verb in ("start", "restart") and step.unit in adapter.units for step in steps)
         with lock.starting() if starts else nullcontext():
             apply_steps(params, steps)
             if starts:
@@ -132,7 +141,7 @@ def roll_back(params: Mapping[str, Any], refusal: guard.Refused) -> str:
 
 def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services) -> None:
     """Run the operation and end the module."""
-    start, successor = time.monotonic(), ""
+    start, successor, deferred = time.monotonic(), "", False
     reasons: list[str] = []
     enabled: list[member.Step] = []
     changed = any(effect != "none" for effect in params["effects"].values())
@@ -151,13 +160,14 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
             steps = member.plan_stop(units)
         if module.check_mode:
             reasons = predict(module, params["guard"], services) if member.interrupted_units(steps) else []
+        elif deferred := is_deferred(params, steps, services):
+            steps = enabled
         else:
             successor = apply_guarded(params, steps, services)
             steps = [*enabled, *steps]
             store.carried_out(params["bundles"], params["effects"])
-        for unit in units if params["state"] == "started" else ():
-            if unit.lacks_autostart:
-                module.warn(f"{unit.name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
+        for name in (unit.name for unit in units if params["state"] == "started" and unit.lacks_autostart):
+            module.warn(f"{name} will not start after a reboot: add [Install] WantedBy=multi-user.target")
     except guard.Refused as refusal:
         refusals.fail(module, params["service"], refusal, advice=roll_back(params, refusal) if changed else "")
     except (Failed, Refused) as error:
@@ -166,6 +176,7 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
         changed=bool(steps),
         steps=[f"{step.verb} {step.unit}" for step in steps],
         successor=successor,
+        deferred=deferred,
         reasons=reasons,
         seconds=round(time.monotonic() - start, 2),
     )

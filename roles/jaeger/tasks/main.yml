@@ -41,9 +41,11 @@
     rollback: "{{ __jaeger_bundle.rollback }}"
     ready: "{{ __jaeger_ready }}"
     guard: "{{ __jaeger_guard }}"
+  args: {only_if_down: true}
   when: __jaeger_probe.problems | length > 0
+  register: __jaeger_started
 
 - name: Update the running members one at a time
   holdfast.platform.member: *member
-  when: __jaeger_probe.problems | length == 0
+  when: __jaeger_started.deferred | default(true)
   throttle: 1

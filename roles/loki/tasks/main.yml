@@ -53,9 +53,11 @@
     rollback: "{{ __loki_bundle.rollback }}"
     ready: "{{ __loki_ready }}"
     guard: "{{ __loki_guard }}"
+  args: {only_if_down: true}
   when: __loki_probe.problems | length > 0
+  register: __loki_started
 
 - name: Update the running members one at a time
   holdfast.platform.member: *member
-  when: __loki_probe.problems | length == 0
+  when: __loki_started.deferred | default(true)
   throttle: 1

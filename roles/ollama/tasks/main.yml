@@ -54,6 +54,8 @@
         units: [ollama.service]
         effects: "{{ __ollama_bundle.effects | dict2items | selectattr('key', 'equalto', 'ollama.service') | items2dict }}"
         ready: {url: "http://{{ __ollama_server }}/"}
+        guard: "{{ __ollama_guard }}"
+        only_if_down: true
 
     - name: Install the models of a member that was down
       ansible.builtin.include_tasks: main/models.yml
@@ -68,10 +70,12 @@
         rollback: "{{ __ollama_bundle.rollback }}"
         ready: {url: "{{ __ollama_url }}/", ca: "{{ __ollama_pki }}/ca.crt"}
         guard: "{{ __ollama_guard }}"
+      args: {only_if_down: true}
+      register: __ollama_started
 
 - name: Update the running members one at a time
   holdfast.platform.member: *member
-  when: __ollama_is_serving
+  when: __ollama_started.deferred | default(true)
   throttle: 1
 
 - name: Show the models that would change

@@ -47,11 +47,13 @@
       user: "{{ __registry_admin.user }}"
       password: "{{ __registry_admin.password }}"
     guard: "{{ __registry_guard }}"
+  args: {only_if_down: true}
   when: __registry_probe.problems | length > 0
+  register: __registry_started
 
 - name: Update the running members one at a time
   holdfast.platform.member: *member
-  when: __registry_probe.problems | length == 0
+  when: __registry_started.deferred | default(true)
   throttle: 1
 
 - name: Push the missing images and charts
