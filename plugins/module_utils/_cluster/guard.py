@@ -151,12 +151,9 @@ def wait_until_stoppable(
         clock.sleep(1)
 
 
-def predict_refusal(adapter: Adapter, lock: Lock, name: str) -> list[str]:
-    """Return the reasons why a run could not stop the member now, without locking or waiting.
-
-    Used in check mode.
-    """
-    state = adapter.load()
+def predict_refusal(adapter: Adapter, lock: Lock, name: str, clock: Clock = REAL) -> list[str]:
+    """Return the reasons why a run could not stop the member now. Takes no lock and waits for no reason to clear."""
+    state = load_confirmed(adapter, name, clock)
     if state.down(name):
         return []
     reasons = state.reasons(name)
@@ -233,17 +230,24 @@ class Stop:
     timeout: float = 120
 
 
+def stop_if_down(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], clock: Clock = REAL) -> bool:
+    """Call `act` if the member is down, which needs neither the check nor the lock. Returns whether it was called."""
+    if not load_confirmed(adapter, request.name, clock).down(request.name):
+        return False
+    with lock.starting() if request.returns else nullcontext():
+        act()
+        if request.returns:
+            activate(adapter, request.name)
+    return True
+
+
 def stop(adapter: Adapter, lock: Lock, request: Stop, act: Callable[[], None], clock: Clock = REAL) -> str:
     """Call `act`, which stops the member, once the cluster can tolerate losing it.
 
-    A member that is already down needs neither the check nor the lock. Returns the new leader, or an empty string if
-    there was no switchover. Raises Refused (nothing was changed) or Failed.
+    Returns the new leader, or an empty string if there was no switchover. Raises Refused (nothing was changed) or
+    Failed.
     """
-    if load_confirmed(adapter, request.name, clock).down(request.name):
-        with lock.starting() if request.returns else nullcontext():
-            act()
-            if request.returns:
-                activate(adapter, request.name)
+    if stop_if_down(adapter, lock, request, act, clock):
         return ""
     successor = ""
     with lock:

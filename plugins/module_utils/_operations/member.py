@@ -86,16 +86,11 @@ def predict(module: AnsibleModule, options: Mapping[str, Any] | None, services: 
     return refusals.predict(module, options, services.adapter(options), services.lock(options)) if options else []
 
 
-def is_deferred(params: Mapping[str, Any], steps: Sequence[member.Step], services: Services) -> bool:
-    """Return whether `only_if_down` leaves the steps to a later task, because they stop a member that is up."""
-    options = params["guard"]
-    if not (params["only_if_down"] and options and member.interrupted_units(steps)):
-        return False
-    return not guard.load_confirmed(services.adapter(options), options["name"]).down(options["name"])
+def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], services: Services) -> str | None:
+    """Apply the steps, under the guard if one of them stops a unit.
 
-
-def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], services: Services) -> str:
-    """Apply the steps, under the guard if one of them stops a unit. Returns the new leader, if any."""
+    Returns the new leader, if any, or None if `only_if_down` leaves the steps to a later task.
+    """
     stops = member.interrupted_units(steps)
     if stops and params["failed_member"]:
         raise guard.Refused("this member", [failed_earlier(params["failed_member"])])
@@ -104,23 +99,25 @@ def apply_guarded(params: Mapping[str, Any], steps: Sequence[member.Step], servi
         return ""
     refusals.count(params["service"], 0)
     adapter, lock = services.adapter(params["guard"]), services.lock(params["guard"])
-    if not stops or params["only_if_down"]:  # `is_deferred` has found the member down
-        starts = any(step.verb in ("start", "restart") and step.unit in adapter.units for step in steps)
+    if not stops:
+        starts = any(step.verb == "start" and step.unit in adapter.units for step in steps)
         with lock.starting() if starts else nullcontext():
             apply_steps(params, steps)
             if starts:
                 guard.activate(adapter, params["guard"]["name"])
         return ""
-    # Start stopped units before the guard check: the cluster may need them to tolerate stopping the others.
-    remaining = [step for step in steps if step.verb not in ("enable", "start")]
-    for step in (step for step in steps if step not in remaining):
-        member.apply_step(step, params["timeout"])
     request = guard.Stop(
         params["guard"]["name"],
         leader=bool(stops & adapter.units),
         returns=params["state"] == "started",
         timeout=params["timeout"],
     )
+    if params["only_if_down"]:
+        return "" if guard.stop_if_down(adapter, lock, request, lambda: apply_steps(params, steps)) else None
+    # Start stopped units before the guard check: the cluster may need them to tolerate stopping the others.
+    remaining = [step for step in steps if step.verb not in ("enable", "start")]
+    for step in (step for step in steps if step not in remaining):
+        member.apply_step(step, params["timeout"])
     return guard.stop(adapter, lock, request, lambda: apply_steps(params, remaining))
 
 
@@ -141,7 +138,8 @@ def roll_back(params: Mapping[str, Any], refusal: guard.Refused) -> str:
 
 def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services) -> None:
     """Run the operation and end the module."""
-    start, successor, deferred = time.monotonic(), "", False
+    start = time.monotonic()
+    successor: str | None = ""
     reasons: list[str] = []
     enabled: list[member.Step] = []
     changed = any(effect != "none" for effect in params["effects"].values())
@@ -160,10 +158,9 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
             steps = member.plan_stop(units)
         if module.check_mode:
             reasons = predict(module, params["guard"], services) if member.interrupted_units(steps) else []
-        elif deferred := is_deferred(params, steps, services):
+        elif (successor := apply_guarded(params, steps, services)) is None:
             steps = enabled
         else:
-            successor = apply_guarded(params, steps, services)
             steps = [*enabled, *steps]
             store.carried_out(params["bundles"], params["effects"])
         for name in (unit.name for unit in units if params["state"] == "started" and unit.lacks_autostart):
@@ -175,8 +172,8 @@ def execute(module: AnsibleModule, params: Mapping[str, Any], services: Services
     module.exit_json(
         changed=bool(steps),
         steps=[f"{step.verb} {step.unit}" for step in steps],
-        successor=successor,
-        deferred=deferred,
+        successor=successor or "",
+        deferred=successor is None,
         reasons=reasons,
         seconds=round(time.monotonic() - start, 2),
     )

@@ -294,5 +294,19 @@ def test_permanent_stop_does_not_wait_for_resync() -> None:
     ],
 )
 def test_check_mode_predicts_the_refusal_reasons(cluster: Cluster, reasons: list[str]) -> None:
-    assert guard.predict_refusal(cluster, cluster, "a") == reasons
-    assert (cluster.log, cluster.now) == ([], 0.0), "check mode must not take the lock or wait"
+    assert guard.predict_refusal(cluster, cluster, "a", wait.Clock(lambda: cluster.now, cluster.sleep)) == reasons
+    assert cluster.log == [], "check mode must not take the lock"
+    assert cluster.now == (guard.DOWN_CHECKS - 1 if cluster.is_down else 0)
+
+
+def test_check_mode_predicts_the_refusal_for_a_briefly_unresponsive_member() -> None:
+    cluster = Cluster(is_down=True, objections=["c is down"], later={1: lambda c: setattr(c, "is_down", False)})
+    assert guard.predict_refusal(cluster, cluster, "a", wait.Clock(lambda: cluster.now, cluster.sleep)) == ["c is down"]
+
+
+@pytest.mark.parametrize("down", [True, False])
+def test_stop_if_down_leaves_a_running_member_alone(down: bool) -> None:
+    cluster = Cluster(is_down=down)
+    clock = wait.Clock(lambda: cluster.now, cluster.sleep)
+    assert guard.stop_if_down(cluster, cluster, guard.Stop("a"), lambda: cluster.log.append("act"), clock) is down
+    assert cluster.log == (["act"] if down else [])
