@@ -56,6 +56,7 @@
         ready: {url: "http://{{ __ollama_server }}/"}
         guard: "{{ __ollama_guard }}"
         only_if_down: true
+      register: __ollama_server_started
 
     - name: Install the models of a member that was down
       ansible.builtin.include_tasks: main/models.yml
@@ -65,7 +66,8 @@
       holdfast.platform.member: &member
         service: ollama
         units: "{{ __ollama_units }}"
-        effects: "{{ __ollama_bundle.effects }}"
+        effects: >-
+          {{ __ollama_bundle.effects | combine({} if __ollama_server_started.deferred | default(true) else {'ollama.service': 'none'}) }}
         bundles: [ollama]
         rollback: "{{ __ollama_bundle.rollback }}"
         ready: {url: "{{ __ollama_url }}/", ca: "{{ __ollama_pki }}/ca.crt"}
