@@ -79,3 +79,4 @@ def test_drills_and_report_name_what_a_host_outage_leaves_untested(holdfast: Hol
             holdfast.lab.start(host)
     assert levels(page)["redis"] == ["met", "met", "missed", "met"]
     assert re.findall(r"<b>(\S+)</b>\s*<small>unreachable", page.read_text(encoding="utf-8")) == sorted(down)
+    holdfast.await_healthy()
