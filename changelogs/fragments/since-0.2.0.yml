@@ -34,7 +34,7 @@ bugfixes:
   - Unreachable hosts - backups, drills and ``drain`` work while a member is down. ``logs``, ``remove``, ``evidence`` and drills fail if they reach no host.
     A connection to a frozen member fails after 15 s. An interrupted upgrade expires its silence.
   - postgresql - after a major upgrade or a confirmed data loss, WAL that the previous cluster needs no longer expires early (data loss). After a failover,
-    PgBouncer could describe the new leader as a standby (outage).
+    PgBouncer could describe the new leader as a standby (outage), and on an idle cluster the former leader could stay ``starting`` until the next write.
   - backup_store - with OpenSSH 9.8 or newer, a few rejected logins from a host blocked all its backups for a while, and failed a rotation of several keys.
   - Alerts - ``BackupTooOld`` fires for a PostgreSQL backup store that stays down, ``RedisClusterDown`` for a shard without a primary, and
     ``CertificateExpiringSoon`` for Elasticsearch's certificate.
