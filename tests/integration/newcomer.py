@@ -74,10 +74,12 @@ class Terminal:
     """
 
     def __init__(self, home: Path, uid: int = 0) -> None:
-        # SSH takes the home directory from passwd(5) and ignores HOME.
-        passwd = home / ".passwd"
-        passwd.write_text(
-            f"{'ada' if uid else 'root'}:x:{uid}:{uid}::{home}:/bin/bash\n{Path('/etc/passwd').read_text()}"
+        # SSH takes the home directory from passwd(5) and ignores HOME. The shell gets a copy of all of /etc, because a
+        # mount on /etc/passwd alone is detached when another test installs a package that adds a user.
+        account = f"{'ada' if uid else 'root'}:x:{uid}:{uid}::{home}:/bin/bash"
+        private_etc = (
+            "mount -t tmpfs tmpfs /mnt && cp -a /etc/. /mnt && mount --move /mnt /etc"
+            f" && sed -i '1i {account}' /etc/passwd"
         )
         python = Path(sys.executable)
         path = [
@@ -89,12 +91,7 @@ class Terminal:
         inherited = {name: value for name, value in os.environ.items() if not name.startswith(IGNORED_ENV_PREFIXES)}
         self._shell = pexpect.spawn(
             "unshare",
-            [
-                "--mount",
-                "sh",
-                "-c",
-                f"mount --bind '{passwd}' /etc/passwd; exec {drop} bash --norc --noprofile --noediting",
-            ],
+            ["--mount", "sh", "-c", f"{private_etc} && exec {drop} bash --norc --noprofile --noediting"],
             env=inherited
             | {
                 "HOME": str(home),
