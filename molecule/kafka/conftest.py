@@ -10,10 +10,11 @@ import re
 import secrets
 import threading
 import time
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from itertools import count, pairwise
+from itertools import chain, count, pairwise
 from subprocess import CompletedProcess
 from typing import Any
 
@@ -187,7 +188,12 @@ class Kafka:
         total = sum(map(len, ledger.acknowledged.values()))
         print(f"{title}: {total} acknowledged, {len(ledger.errors)} failed, longest gap {ledger.longest_gap():.1f} s")
         assert ledger.errors == []
-        assert self.stored(key) == {index: sorted(one for one, _ in own) for index, own in ledger.acknowledged.items()}
+        stored = self.stored(key)
+        expected = {index: sorted(one for one, _ in own) for index, own in ledger.acknowledged.items()}
+        found = Counter(chain(*stored.values()))
+        lost = [number for number in chain(*expected.values()) if number not in found]
+        duplicated = [number for number, times in found.items() if times > 1]
+        assert stored == expected, f"lost: {lost}, duplicated: {duplicated}"
 
 
 @pytest.fixture(scope="session")
