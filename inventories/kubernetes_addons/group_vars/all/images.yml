@@ -12,7 +12,7 @@ registry_images:
   - {name: "quay.io/jetstack/cert-manager-webhook:v1.21.1", archive: "{{ lab_mirror }}/vendor/images/cert-manager-webhook.tar"}
   - {name: "ghcr.io/external-secrets/external-secrets:v2.9.0", archive: "{{ lab_mirror }}/vendor/images/external-secrets.tar"}
   - {name: "docker.io/velero/velero:v1.18.1", archive: "{{ lab_mirror }}/vendor/images/velero.tar"}
-  - {name: "docker.io/velero/velero-plugin-for-aws:v1.14.2", archive: "{{ lab_mirror }}/vendor/images/velero-plugin-for-aws.tar"}
+  - {name: "docker.io/velero/velero-plugin-for-aws:v1.14.4", archive: "{{ lab_mirror }}/vendor/images/velero-plugin-for-aws.tar"}
 registry_charts: ["{{ lab_mirror }}/vendor/charts/*.tgz"]
 
 kubernetes_apps_mirror_url: "{{ lab_packages_proxy }}/mirror"
