@@ -46,6 +46,8 @@ def _policy() -> bytes:
     page = (machine.CHECKOUT / "docs/operations/offsite.md").read_text(encoding="utf-8")
     policy = json.loads(re.findall(r"(?s)```json\n(.+?)```", page)[0].replace("north-backups", BUCKET))
     policy["Statement"][0]["Principal"] = "arn:aws:iam::*:user/hosts"
+    # Amazon S3 includes these in s3:PutObject.
+    policy["Statement"][0]["Action"] += ["s3:CreateMultipartUpload", "s3:UploadPart", "s3:CompleteMultipartUpload"]
     return json.dumps(policy).encode()
 
 
