@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from kubernetes.client import ApiException
 
@@ -13,6 +15,7 @@ from tests.runs import assert_unchanged
 from tests.waiting import eventually
 
 VELERO = ("velero.io/v1", "velero")
+KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
 
 
 def words(output: str) -> str:
@@ -99,5 +102,7 @@ def test_a_failed_backup_is_explained_and_raises_the_alert(site: Site) -> None:
         assert "is PartiallyFailed" in words(site.holdfast("backup", "velero", code=2))
     finally:
         site.core.patch_namespaced_pod("notes-0", "notes", {"metadata": {"annotations": dict.fromkeys(hook)}})
-    assert "is PartiallyFailed" in words(site.holdfast("verify", "velero", code=2))
+    output = words(site.holdfast("verify", "velero", code=2))
+    arguments = re.findall(r"is PartiallyFailed; see `kubectl (.+?)`", output)[0]
+    assert "Error executing hook" in site.lab.run(site.control, f"{KUBECTL} {arguments}")
     eventually(lambda: len(site.query('ALERTS{alertname="VeleroBackupFailed"}')) == 2, 150, "both schedules alert")

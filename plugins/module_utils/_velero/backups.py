@@ -93,8 +93,7 @@ def _explain(client: Client, backup: Object) -> str:
         for one in items(client, "podvolumebackups", labelSelector=f"{BACKUP}={name}")
         if (why := resources.failure(one))
     ]
-    hint = f"see `kubectl -n {resources.NAMESPACE} logs deployment/velero`"
-    return "; ".join([f"backup {name} is {resources.failure(backup)}", *(causes or [hint])])
+    return "; ".join([f"backup {name} is {resources.failure(backup)}", *(causes or [resources.LOGS])])
 
 
 def relocate(client: Client, location: str, prefix: str) -> bool:

@@ -47,7 +47,7 @@ def restore_objects(client: Client, operation: str, spec: Object, seconds: float
     path = resources.start(client, "Restore", {"name": name, "labels": {LABEL: operation}}, spec)
     restore = resources.finish(client, path, seconds)
     if why := resources.failure(restore):
-        raise Failed(f"restore {name} is {why}; see `kubectl -n {NAMESPACE} logs deployment/velero`")
+        raise Failed(f"restore {name} is {why}; {resources.LOGS}")
     return restore
 
 

@@ -20,6 +20,8 @@ API = f"/apis/velero.io/v1/namespaces/{NAMESPACE}"
 COMPLETED = "Completed"
 FAILED = ("Failed", "PartiallyFailed", "FailedValidation", "Canceled")
 SCHEDULE, BACKUP = "velero.io/schedule-name", "velero.io/backup-name"
+#: The selector of deployment/velero also matches the node agents, so `kubectl logs` may choose one of those instead.
+LOGS = f"see `kubectl -n {NAMESPACE} logs -l name=velero --tail=-1`"
 
 
 def items(client: Client, plural: str, **query: str) -> list[Object]:
