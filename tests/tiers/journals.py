@@ -13,8 +13,11 @@ from tests.lab.machine import LabError
 from tests.lab.running import running
 from tests.tiers import report
 
-#: The newest entries of each host, across reboots.
-COMMAND = "journalctl --merge --lines=50000 --output=short-iso-precise --no-hostname"
+#: The newest entries of each host, across reboots, and then those of its pods.
+COMMAND = (
+    "journalctl --merge --lines=50000 --output=short-iso-precise --no-hostname"
+    " && { tail --verbose --lines=2000 /var/log/pods/*/*/*.log 2>/dev/null || true; }"
+)
 
 
 def save(reports: Path) -> None:
