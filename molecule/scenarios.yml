@@ -25,7 +25,7 @@ scenarios:
     minutes: 14
     mirror: &kubernetes [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, metrics-server, pause]
   kubernetes_addons:
-    minutes: 36
+    minutes: 19
     mirror: &addons [kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause, seaweedfs]
     vendor: images
     command: go micromamba
@@ -37,7 +37,7 @@ scenarios:
   kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
-  kubernetes_total_loss: {minutes: 30, mirror: *addons, vendor: images, command: go micromamba}
+  kubernetes_total_loss: {minutes: 18, mirror: *addons, vendor: images, command: go micromamba}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   neo4j: {minutes: 10, command: mvn}
