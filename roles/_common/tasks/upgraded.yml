@@ -25,8 +25,8 @@
     quiet: true
   vars:
     __common_undone: >-
-      {{ ansible_play_hosts_all | difference(ansible_play_hosts_all | map('extract', hostvars) | selectattr('__common_follower.failed', 'defined')
-      | rejectattr('__common_follower.failed') | rejectattr('__common_follower.unreachable', 'defined')
+      {{ ansible_play_hosts_all | difference(ansible_play_hosts_all | map('extract', hostvars) | selectattr('__common_follower.changed', 'defined')
+      | rejectattr('__common_follower', 'failed') | rejectattr('__common_follower', 'unreachable')
       | map(attribute='inventory_hostname')) }}
 
 - name: Upgrade the leader

@@ -69,12 +69,14 @@ def test_bootstrap_is_refused_if_it_could_create_a_second_cluster(tmp_path: Path
 def test_the_leader_is_upgraded_last(tmp_path: Path) -> None:
     upgraded = "_common/tasks/upgraded.yml"
     host_vars: dict[str, dict[str, Any]] = {
-        name: {"upgraded_leads": name == "db1", "__common_follower": {"changed": True, "failed": False}}
-        for name in NAMES
+        name: {"upgraded_leads": False, "__common_follower": {"changed": True, "failed": False}} for name in NAMES
     }
+    # The leader skips the followers' task, and ansible-core 2.19 registers no `failed` for a skipped task.
+    host_vars["db1"] = {"upgraded_leads": True, "__common_follower": {"changed": False, "skipped": True}}
     members = {"upgraded_members": list(NAMES)}
     assert refused(tmp_path, upgraded, host_vars, **members) == set()
     assert refused(tmp_path, upgraded, host_vars, limit="db1", **members) == {"db1"}
     assert refused(tmp_path, upgraded, host_vars, limit="db2,db3", **members) == set()
-    host_vars["db2"]["__common_follower"] = {"failed": True}
-    assert "db1" in refused(tmp_path, upgraded, host_vars, **members)
+    for result in ({"changed": True, "failed": True}, {"changed": False, "unreachable": True}, {}):
+        host_vars["db2"]["__common_follower"] = result
+        assert "db1" in refused(tmp_path, upgraded, host_vars, **members), result
