@@ -19,7 +19,7 @@
 - name: Restore the cluster
   module_defaults:
     holdfast.platform.consul_restore: >-
-      {{ __consul_access | combine({'settings': __consul_backup ~ '/settings.json', 'copy': __consul_selected_backup.chosen, 'token': __consul_restore_id}) }}
+      {{ __consul_access | combine({'settings': __consul_backup ~ '/settings.json', 'backup': __consul_selected_backup.chosen, 'token': __consul_restore_id}) }}
     holdfast.platform.consul_member: "{{ __consul_access }}"
     holdfast.platform.consul_state: "{{ __consul_state }}"
   any_errors_fatal: true
