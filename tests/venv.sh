@@ -6,7 +6,7 @@
 # Creates a virtual environment from pyproject.toml, with a Python version that this machine has.
 #   tests/venv.sh pythons              list the installed versions, newest first
 #   tests/venv.sh python 3.x           print the interpreter of a version; fails if there is none
-#   tests/venv.sh make DIR GROUP [3.x] create DIR with a dependency group, for a version (default: the newest)
+#   tests/venv.sh make DIR GROUP [3.x] create DIR with a dependency group, for a version (default: HOLDFAST_PYTHON, or the newest)
 # Returns immediately if the environment is up to date: a stamp file in it records its inputs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -97,7 +97,7 @@ make_venv() {
         apt-get update -q > /dev/null
         DEBIAN_FRONTEND=noninteractive apt-get install -q -y python3 python3-venv > /dev/null
     fi
-    version=${version:-$(newest)}
+    version=${version:-${HOLDFAST_PYTHON:-$(newest)}}
     if [ -z "$version" ] || ! python=$(python_of "$version"); then
         echo "error: no Python ${version:-of ${versions[*]}} on this machine; install one (Debian: python3)" >&2
         exit 1
