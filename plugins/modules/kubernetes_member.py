@@ -23,7 +23,8 @@ description:
     lost its data. Its join is refused while an etcd member does not respond.
   - With O(state=absent), resets a host that was removed from the cluster. Its etcd data is moved to the C(removed)
     subdirectory of the data directory.
-  - An interrupted operation resumes on the next run. During a restore, the module fails without changing anything.
+  - An interrupted operation resumes on the next run, which waits up to 30 minutes if it is still running on the host.
+  - During a restore, the module fails without changing anything.
 extends_documentation_fragment:
   - holdfast.platform.internal
   - holdfast.platform.guard
@@ -138,6 +139,7 @@ steps:
 """
 
 import time
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -153,6 +155,7 @@ from ..module_utils._kubernetes import member, static, trust
 from ..module_utils._kubernetes.guard import Adapter, api_unready_reason
 
 REQUIRED = ["address", "config", "server", "servers"]
+LOCK = Path("/run/lock/holdfast-kubernetes-member.lock")
 
 
 def ensure_units(params: dict[str, Any], *, check: bool) -> list[str]:
@@ -252,8 +255,11 @@ def main() -> None:
         supports_check_mode=True,
     )
     started_at = time.monotonic()
+    busy = "a previous run is still changing this Kubernetes node; rerun when it has finished"
     try:
-        result = apply_state(module)
+        # kubeadm keeps running when its controller dies, and a second join would reset the node under it.
+        with nullcontext() if module.check_mode else host_lock.exclusive_lock(LOCK, busy, 1800):
+            result = apply_state(module)
     except guard.Refused as refusal:
         refusals.fail(module, "kubernetes", refusal)
     except (Failed, OSError, engine.Refused) as error:
