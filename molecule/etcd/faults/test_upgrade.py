@@ -37,7 +37,7 @@ def login():
     return ""
 token, number, gap, errors, last, since = login(), 0, 0.0, 0, time.monotonic(), time.monotonic()
 while not os.path.exists("/tmp/enough"):
-    if time.monotonic() - since > 120:
+    if time.monotonic() - since > 30:  # a token lasts one minute
         token, since = login(), time.monotonic()
     key = base64.b64encode(f"/test/written/{number}".encode()).decode()
     try:
@@ -49,6 +49,7 @@ while not os.path.exists("/tmp/enough"):
     now = time.monotonic()
     gap, last, number = max(gap, now - last), now, number + 1
     time.sleep(0.05)
+gap = max(gap, time.monotonic() - last)
 print(json.dumps({"written": number, "gap": round(gap, 2), "errors": errors}))
 """
 

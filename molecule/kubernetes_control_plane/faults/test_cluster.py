@@ -70,7 +70,8 @@ def test_deploy_starts_nothing_during_an_unfinished_restore(cluster: Cluster) ->
     lab = cluster.lab
     assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
     lab.play_and_kill(ROOT / "playbooks/restore.yml", "--tags", "kubernetes", when="Swap the data of all etcd members")
-    eventually(lambda: not lab.run(CONTROL[0], "pgrep -f '[A]nsiballZ' || true"), 200, "the running module exits")
+    modules = "pgrep -f '[A]nsiballZ|^/usr/bin/python3[.0-9]*$'"
+    eventually(lambda: not lab.run(CONTROL[0], modules, check=False), 200, "the running module exits")
     for parts in (TAGS, ("--tags", "kubernetes")):
         refused = lab.play(SITE, *parts)
         assert refused.returncode != 0

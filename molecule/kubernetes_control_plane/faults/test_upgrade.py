@@ -83,7 +83,9 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     assert_succeeded(cluster.lab.make("mirror", "NAMES=kubernetes", f"ARGS=-e mirror_lock={lock}"))
     for host in NODES:
         cluster.lab.lab.renew(host)
-    assert_succeeded(cluster.lab.play(SITE, *options))
+    # The stores still have the previous cluster's backups.
+    loss = re.findall(r"site_confirm_data_loss=(kubernetes/\w+)", cluster.lab.play(SITE, *options).stdout)[0]
+    assert_succeeded(cluster.lab.play(SITE, *options, "-e", f"site_confirm_data_loss={loss}"))
     assert set(versions(cluster).values()) == {f"v{BEFORE}"}
     yield options
 
@@ -130,7 +132,7 @@ def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
             assert "an upgrade was interrupted" in deployment.stderr
         # Modules that the killed controller started keep running on the hosts and hold the lock.
         held = eventually(
-            lambda: upgrade_if_unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "the lock is free"
+            lambda: upgrade_if_unlocked(lab, "-e", "kubernetes_node_drain_timeout=60"), 600, "the lock is free"
         )
         assert held.returncode == 2, held.stdout
         assert "is blocked by PodDisruptionBudget keep: 2 pods are healthy, 2 are required" in held.stdout

@@ -214,13 +214,14 @@ def test_rotation_while_applications_write(shards: Shards) -> None:
 
 def test_upgrade_restarts_primaries_last(shards: Shards) -> None:
     packages = [f"{shards.lab.redis_flavor()}-{part}" for part in ("server", "tools")]
-    newer_packages.offer(shards.lab, MEMBERS, packages, "1")
+    # An earlier test upgraded some of these hosts to +lab1, with a Sentinel that needs the same version of the tools.
+    newer_packages.offer(shards.lab, MEMBERS, [*packages, f"{shards.lab.redis_flavor()}-sentinel"], "2")
     try:
         shards.cli("set test:upgrade kept")
         former = set(shards.primaries())
         assert_succeeded(shards.play("upgrade"))
         installed = newer_packages.versions(shards.lab, MEMBERS, packages)
-        assert all(version.endswith("+lab1") for versions in installed.values() for version in versions.values()), (
+        assert all(version.endswith("+lab2") for versions in installed.values() for version in versions.values()), (
             installed
         )
         start_order = sorted(MEMBERS, key=shards.start_time)

@@ -208,7 +208,7 @@ def test_postgresql_backup_passphrase_rotation(lab: RunningLab) -> None:
         for file in ("archive/lab/archive.info", "backup/lab/backup.info"):
             for name in (file, f"{file}.copy"):
                 command = f"pgbackrest --stanza=lab --repo={repository} repo-get {name}"
-                with_old = f"PGBACKREST_REPO{repository}_CIPHER_PASS=$(cat) {command} 2>&1 | head -c 10"
+                with_old = f"PGBACKREST_REPO{repository}_CIPHER_PASS=$(cat) {command} 2>&1 | head -c 10 | cat -v"
                 assert "[backrest]" in as_postgres(lab, host, f"{command} | head -c 10")
                 assert "[backrest]" not in lab.run(host, f"runuser -u postgres -- bash -c '{with_old}'", stdin=old)
     as_postgres(lab, host, "psql -XAtqc 'SELECT pg_switch_wal()'")
