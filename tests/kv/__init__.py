@@ -50,6 +50,7 @@ class Server(Protocol):
 def store(server: Server, token: str | None = None, **given: str) -> VaultKV:
     """Open the secrets backend on a server with empty caches, as a new process would."""
     vault_kv._cache.clear()
+    vault_kv._owners.clear()
     vault_kv._tokens.clear()
     settings = Settings.of({"url": server.url, "ca_file": str(server.ca_file), **given}, "lab")
     for file in Path(str(constants.DEFAULT_LOCAL_TMP)).glob("holdfast-*"):

@@ -101,6 +101,19 @@ def test_the_second_of_two_writers_retries(server: Server, there: bool, monkeypa
     assert store(server).read("etcd").keys() == {"fast", "slow", *seen[0]}
 
 
+def test_a_run_does_not_ask_for_owners_that_were_not_listed(server: Server) -> None:
+    put(server, root=ONE)
+    run = store(server)
+    assert run.owners() == ["etcd"]
+    before = server.asked()
+    assert run.read("kong") == {}
+    assert server.asked() == before
+    with run.transaction("kong") as entries:
+        entries["new"] = ONE
+    vault_kv._cache.clear()  # the next worker
+    assert run.read("kong") == {"new": ONE}
+
+
 def test_a_run_reads_once_and_caches_its_own_writes(server: Server, tmp_path: Path) -> None:
     put(server, root=ONE)
     run, token = store(server), server.token(DATA)

@@ -83,7 +83,7 @@ class SiteVault(VaultKV):
                     pass
 
     def _current(self, owner: str) -> Mapping[str, Secret]:
-        entry = None if self.settings in _unavailable else self._entry_if_available(owner)
+        entry = None if self.settings in _unavailable or self._is_unlisted(owner) else self._entry_if_available(owner)
         return self.files.read(owner) if entry is None else self._newer(owner, entry)
 
     def _entry_if_available(self, owner: str) -> Entry | None:

@@ -36,8 +36,9 @@ except ImportError as problem:
 # Request timeout in seconds. A write takes a few milliseconds.
 TIMEOUT = 10
 
-# Entries read by this process or, before the fork, by its parent, and the tokens from AppRole logins.
+# Entries and owners read by this process or, before the fork, by its parent, and the tokens from AppRole logins.
 _cache: dict[tuple[Settings, str], Mapping[str, Secret]] = {}
+_owners: dict[Settings, list[str]] = {}
 _tokens: dict[Settings, str] = {}
 
 # A run saves its changes to a file in its temporary directory, for workers forked from a process with a stale cache.
@@ -130,7 +131,11 @@ class VaultKV:
         return cached
 
     def _current(self, owner: str) -> Mapping[str, Secret]:
-        return self._entry(owner).secrets
+        return {} if self._is_unlisted(owner) else self._entry(owner).secrets
+
+    def _is_unlisted(self, owner: str) -> bool:
+        """Return whether this run has listed the owners and this one had no entry, so that no worker asks for it."""
+        return self.settings in _owners and check_name("an owner of secrets", owner) not in _owners[self.settings]
 
     @contextlib.contextmanager
     def transaction(self, owner: str) -> Iterator[MutableMapping[str, Secret]]:
@@ -151,8 +156,9 @@ class VaultKV:
             body = self._request("", lambda client: client.secrets.kv.v2.list_secrets(self._path(), self._mount))
         except hvac.exceptions.InvalidPath:
             self._check_mount()
-            return []
-        return sorted(key for key in body["data"]["keys"] if NAME.fullmatch(key))
+            body = {"data": {"keys": []}}
+        _owners[self.settings] = sorted(key for key in body["data"]["keys"] if NAME.fullmatch(key))
+        return list(_owners[self.settings])
 
     def remove(self, owner: str) -> None:
         """Delete the owner's entry with all of its versions."""
