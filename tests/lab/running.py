@@ -178,13 +178,19 @@ class RunningLab:
                 run.wait()
         return output
 
+    def _container(self, host: str) -> Container:
+        """Return a host's current container. A renewed host keeps its container's name and labels, but not its ID."""
+        original = self.containers[host]
+        assert original.client
+        return original.client.containers.get(str(original.name))
+
     def stop(self, host: str) -> None:
         """Kill a host, as in a power failure."""
-        self.containers[host].kill(signal="SIGKILL")
+        self._container(host).kill(signal="SIGKILL")
 
     def start(self, host: str, seconds: float = 60) -> None:
         """Start a host and wait for SSH."""
-        self.containers[host].start()
+        self._container(host).start()
         deadline = time.monotonic() + seconds
         while self.ssh(host, "true", check=False).returncode:
             assert time.monotonic() < deadline, f"cannot log in to {host} {seconds:.0f} s after starting it"
