@@ -130,7 +130,8 @@ def test_bootstrap_with_existing_backups_requires_confirmed_data_loss(lab: Runni
     assert all(store["backups"] for store in report(lab).values()), "every store has an initial backup"
     first = min(store["backups"][-1]["timestamp"]["start"] for store in report(lab).values())
     failed = sql(lab, leader(cluster), "SELECT extract(epoch FROM last_failed_time) FROM pg_stat_archiver")
-    assert float(failed or 0) < first, "every store accepts WAL before the initial backup waits for it"
+    # pgBackRest records whole seconds.
+    assert int(float(failed or 0)) <= first, "every store accepts WAL before the initial backup waits for it"
     assert lab.play(VERIFY, "--tags", "postgresql").returncode == 0
 
     restore_successfully(lab, set=label)
