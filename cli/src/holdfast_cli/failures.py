@@ -41,9 +41,8 @@ class Failure:
     earlier: bool = False
 
 
-def cause(result: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return why a result failed: its message, then the end of the program's output."""
-    items = [item for item in result.get("results") or [] if isinstance(item, dict) and item.get("failed")]
+def cause(result: Mapping[str, Any], items: Sequence[Mapping[str, Any]] = ()) -> tuple[str, ...]:
+    """Return why a result failed: its message, then the end of the program's output. items: a loop's failed items."""
     if items:
         return tuple(line for lines in dict.fromkeys(map(cause, items)) for line in lines)
     lines = as_lines(result.get("msg") or result.get("censored") or "no message")

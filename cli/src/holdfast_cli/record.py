@@ -57,6 +57,8 @@ class Record:
         #: What Ansible reported outside of any task.
         self.errors: list[str] = []
         self._failures: list[Failure] = []
+        #: The failed items of each host's current loop. In ansible-core 2.22, the task's result does not mark them.
+        self._failed_items: dict[str, list[Mapping[str, Any]]] = {}
         self._stats: Mapping[str, Any] | None = None
         self._warned: set[str] = set()
 
@@ -72,6 +74,8 @@ class Record:
             self._stats = data if kind == "playbook_on_stats" else None
         elif kind == "playbook_on_task_start":
             self.stage.task = data.get("task", "")
+        elif kind == "runner_item_on_failed":
+            self._failed_items.setdefault(data["host"], []).append(result)
         elif kind in RESULTS:
             self._add_result(kind, data, result)
         if warnings := [found.strip() for found in WARNING.findall(text)]:
@@ -85,6 +89,7 @@ class Record:
 
     def _add_result(self, kind: str, data: Mapping[str, Any], result: Mapping[str, Any]) -> None:
         stage, host, task = self.stage, data["host"], data.get("task", "")
+        items = self._failed_items.pop(host, [])
         stage.hosts.add(host)
         self.hosts.add(host)
         if host in stage.failing and kind == "runner_on_ok":
@@ -98,7 +103,7 @@ class Record:
         elif not data.get("ignore_errors"):
             unreachable = kind == "runner_on_unreachable"
             (stage.unreachable if unreachable else stage.failing).add(host)
-            self._failures.append(Failure(host, stage.name, task, failures.cause(result), unreachable))
+            self._failures.append(Failure(host, stage.name, task, failures.cause(result, items), unreachable))
 
     def failures(self) -> list[Failure]:
         """Return the failures of a run that failed."""

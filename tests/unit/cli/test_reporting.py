@@ -33,11 +33,6 @@ def test_connection_errors_that_differ_in_the_address_are_one():
     assert (one.lines, hosts) == (("ssh: connect to host HOST port 22: No route to host",), ["db1", "db2"])
 
 
-def test_a_loop_reports_its_failed_items():
-    result = {"msg": "One or more items failed", "results": [{"msg": "fine"}, {"failed": True, "msg": "no space"}]}
-    assert failures.cause(result) == ("no space",)
-
-
 @pytest.mark.parametrize(
     ("form", "text"),
     [

@@ -76,6 +76,26 @@ def test_a_failure_is_reported_once_with_its_hosts(installed):
     assert "\x1b" not in done.stdout + done.stderr
 
 
+def test_a_loop_reports_its_failed_items(installed):
+    installed.playbook(
+        "site",
+        """
+    - {fail: {msg: harmless}, loop: [1], ignore_errors: true}
+    - name: Check the disks
+      assert: {that: item == 'a', fail_msg: "{{ item }} is full"}
+      loop: [a, b, b, c]
+""",
+    )
+    assert "  Shop: Check the disks\n    b is full\n    c is full\nnext: " in installed.run("deploy").stderr
+
+
+def test_a_failed_item_of_a_task_with_no_log_stays_hidden(installed):
+    installed.playbook("site", "\n    - {fail: {msg: '{{ item }}'}, loop: [hunter2], no_log: true}\n")
+    done = installed.run("deploy")
+    assert "no_log: true" in done.stderr
+    assert "hunter2" not in done.stdout + done.stderr
+
+
 def test_status_exits_with_the_state(installed):
     installed.playbook("status", RESULT % "{lines: [shop down], state: down}")
     done = installed.run("status", "--json")
