@@ -226,7 +226,7 @@ def test_python_requirements_match_the_imports_of_controller_plugins() -> None:
                 imported |= {alias.name for alias in node.names} if isinstance(node, ast.Import) else set()
                 imported |= {str(node.module)} if isinstance(node, ast.ImportFrom) and not node.level else set()
     brought = {"ansible", "ansible_collections", "jinja2", "requests", "yaml"}  # provided by ansible-core and hvac
-    indirect = {"passlib"}  # Ansible's filters import it
+    indirect = {"bcrypt", "passlib"}  # Ansible's filters import them
     assert {module.partition(".")[0] for module in imported} - sys.stdlib_module_names - brought == required - indirect
 
 
