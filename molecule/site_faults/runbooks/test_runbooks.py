@@ -26,8 +26,8 @@ from tests.documented_commands import (
 )
 from tests.integration.conftest import BIN_DIRECTORY, RunningLab
 
-#: Skipped: commands that are specific to the lab, or need a user-supplied file or a second site.
-SKIPPED_COMMANDS = ("lab", "mirror", "secrets import", "failover")
+#: Skipped: commands that are specific to the lab, or need a user-supplied file, an off-site bucket or a second site.
+SKIPPED_COMMANDS = ("lab", "mirror", "secrets import", "backup rollback", "failover", "refresh")
 READ_ONLY = {"assess", "backup list", "check", "connect", "evidence", "secrets list", "status", "verify"}
 #: Expected to fail: the docs show these with their error, and there is no rotation in progress to abort.
 REFUSED = ("base_ssh_root=maybe", "postgresql_leader_port=70000", "--abort")
@@ -42,6 +42,7 @@ COMMANDS = sorted(
         and "--site" not in words
         and not resolve_command(words)[0].startswith(SKIPPED_COMMANDS)
         and not is_only_mentioned(words)
+        and not (words[0] == "upgrade" and {"--to", "--rollback"} & set(words))  # needs another postgresql_version
     }
 )
 
