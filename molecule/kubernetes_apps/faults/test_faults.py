@@ -71,6 +71,7 @@ def test_a_chart_is_pulled_by_digest_from_a_registry_with_a_login(shop: Shop) ->
         assert "kubernetes_apps_releases.tiny: cannot download the chart" in " ".join(run.stdout.split())
     assert_succeeded(shop.deploy("kubernetes_apps", kubernetes_apps_releases=declared | {"tiny": release}))
     assert shop.core.read_namespaced_config_map("tiny", "tiny")
+    assert_succeeded(shop.deploy("kubernetes_apps"))  # uninstalls the release, which `verify` would report
 
 
 def test_the_gateway_serves_a_renewed_certificate_without_a_restart(shop: Shop) -> None:
