@@ -30,6 +30,7 @@ bugfixes:
     ignored with ``--due`` or ``--lost``. Rotations of backup keys and of Kong's, Grafana's and Elasticsearch's passwords could fail or time out.
   - Rolling operations - a restart of Kong or the Consul agents stops at the first failed member, and a reboot stops if a connection is lost (outage).
     Kong's control planes are always upgraded first.
+  - Upgrades - with ansible-core 2.19, a rolling upgrade stopped before the leader.
   - Guard - a member that missed a single health check was treated as down, and was restarted or rebooted without the lock or a check (outage).
   - Unreachable hosts - backups, drills and ``drain`` work while a member is down. ``logs``, ``remove``, ``evidence`` and drills fail if they reach no host.
     A connection to a frozen member fails after 15 s. An interrupted upgrade expires its silence.
@@ -41,7 +42,7 @@ bugfixes:
   - rabbitmq - RabbitMQ 4.3's internal exchanges are reconciled and backed up. Objects can be deleted after a rotation of the administrator, and removing a
     definitions file no longer fails later deployments. Inter-node TLS trusts a new CA at once.
   - kubernetes - a worker can replace a lost one with the same name. Manifests can contain emoji, ``53:53`` and ``0o644``. The firewall no longer crashes
-    kube-proxy's ``nft``.
+    kube-proxy's ``nft``. A rerun waits for a join that is still running.
   - Clusters - several etcd members can join in one run, a Redis Cluster member can join while others restart, and a single Elasticsearch member passes
     ``verify``. A token that Consul 1.15 rejects is no longer treated as valid.
   - grafana - the data sources for logs use a user that exists, ``verify`` queries each data source, and a password reset cannot collide with the first start.
@@ -50,5 +51,5 @@ bugfixes:
   - Check mode - it waits for a leader election, and warns if it cannot read a cluster.
   - A reload of nginx, Kong or HAProxy waits until the new configuration is served, and fails if the server does not apply it.
   - base - SSH settings apply with socket activation, and enabling a running ``ssh.service`` no longer ends SSH access.
-  - Installation - ``requirements.txt`` includes passlib, Jaeger's download URL is correct, and keepalived deploys on Debian 12.
+  - Installation - ``requirements.txt`` includes passlib and bcrypt, Jaeger's download URL is correct, and keepalived deploys on Debian 12.
   - The inventory of a lab that is not running no longer connects to its declared addresses, which other machines may have.
