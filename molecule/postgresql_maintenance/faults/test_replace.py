@@ -20,6 +20,7 @@ import yaml
 from tests import audit_log
 from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
 from tests.integration.postgresql_client import Cluster, Psql
+from tests.waiting import eventually
 
 pytestmark = pytest.mark.full
 
@@ -158,7 +159,8 @@ def test_removal_of_unknown_host_fails(lab: RunningLab) -> None:
 
 
 def test_a_dead_host_is_removed(lab: RunningLab, dead: str, cluster: Cluster, psql: Psql) -> None:
-    assert psql("CREATE TABLE IF NOT EXISTS app.kept (id int PRIMARY KEY); TRUNCATE app.kept").returncode == 0
+    create = "CREATE TABLE IF NOT EXISTS app.kept (id int PRIMARY KEY); TRUNCATE app.kept"
+    eventually(lambda: psql(create).returncode == 0, 120, "writes resume, after a failover if the dead host led")
     assert psql("INSERT INTO app.kept SELECT generate_series(1, 1000)").returncode == 0
     remove(lab, lab.inventory, dead)
     assert set(cluster()) == voters(lab) == {"data-a1", "data-c1"}
