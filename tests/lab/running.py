@@ -119,6 +119,7 @@ class RunningLab:
         ignored_prefixes = ("ANSIBLE_", "HOLDFAST_", "MAKE", "MFLAGS")
         inherited = {name: value for name, value in os.environ.items() if not name.startswith(ignored_prefixes)}
         return inherited | {
+            "HOLDFAST_PYTHON": f"{sys.version_info.major}.{sys.version_info.minor}",  # or `make` could replace .venv
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "HOLDFAST_LAB": self.name,
             "HOLDFAST_LAB_HOME": str(self.home),
