@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 import subprocess
 from dataclasses import dataclass
 
@@ -67,14 +66,6 @@ class Redis:
     def play(self, name: str, *options: str) -> subprocess.CompletedProcess[str]:
         """Run one of the site's playbooks for Redis only."""
         return self.lab.play(ROOT / "playbooks" / f"{name}.yml", "--tags", "redis", *options)
-
-
-def confirm_data_loss(refused: subprocess.CompletedProcess[str]) -> tuple[str, str]:
-    """Return the option that confirms losing the previous cluster, from the output of a refused run."""
-    assert refused.returncode == 2
-    match = re.search(r"site_confirm_data_loss=(redis/[0-9a-f]+)", refused.stdout)
-    assert match, refused.stdout[-3000:]
-    return "-e", f"site_confirm_data_loss={match[1]}"
 
 
 @pytest.fixture(scope="session")

@@ -12,7 +12,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -27,6 +27,8 @@ from .machine import CHECKOUT, LabError
 
 ROOT = CHECKOUT
 BIN_DIRECTORY = Path(sys.executable).parent
+#: Quoted for `pgrep -f` on a host. A pipelined module is a Python process without arguments.
+ANSIBLE_MODULES = "'[A]nsiballZ|^/usr/bin/python3[.0-9]*$'"
 
 
 @dataclass(frozen=True)
@@ -35,7 +37,7 @@ class RunningLab:
 
     lab: Lab
     site: str
-    containers: Mapping[str, Container] = field(repr=False)
+    containers: dict[str, Container] = field(repr=False)
     timeout: float = 1800  # of a command, in seconds
 
     @property
@@ -179,19 +181,20 @@ class RunningLab:
                 run.wait()
         return output
 
-    def _container(self, host: str) -> Container:
-        """Return a host's current container. A renewed host keeps its container's name and labels, but not its ID."""
-        original = self.containers[host]
-        assert original.client
-        return original.client.containers.get(str(original.name))
+    def renew(self, host: str) -> None:
+        """Replace a host with a fresh one, as if the machine had been reinstalled."""
+        previous = self.containers[host]
+        assert previous.client
+        self.lab.renew(host)
+        self.containers[host] = previous.client.containers.get(str(previous.name))
 
     def stop(self, host: str) -> None:
         """Kill a host, as in a power failure."""
-        self._container(host).kill(signal="SIGKILL")
+        self.containers[host].kill(signal="SIGKILL")
 
     def start(self, host: str, seconds: float = 60) -> None:
         """Start a host and wait for SSH."""
-        self._container(host).start()
+        self.containers[host].start()
         deadline = time.monotonic() + seconds
         while self.ssh(host, "true", check=False).returncode:
             assert time.monotonic() < deadline, f"cannot log in to {host} {seconds:.0f} s after starting it"

@@ -10,7 +10,7 @@ import re
 import pytest
 
 from molecule.consul.conftest import MEMBERS, WIPE_DATA, Consul, shop_token
-from tests.runs import assert_succeeded
+from tests.runs import assert_succeeded, confirm_data_loss
 
 
 def test_a_restore_recovers_keys_and_preserves_current_tokens(consul: Consul) -> None:
@@ -58,8 +58,7 @@ def test_a_new_empty_cluster_backup_is_not_restored_by_default(consul: Consul) -
     assert_succeeded(consul.play("backup"))
     for host in MEMBERS:
         consul.lab.run(host, f"{WIPE_DATA}; systemctl stop holdfast-backup-consul.timer")
-    loss = re.findall(r"site_confirm_data_loss=(consul/\w+)", consul.play("site").stdout)[0]
-    assert_succeeded(consul.play("site", "-e", f"site_confirm_data_loss={loss}"))
+    assert_succeeded(consul.play("site", *confirm_data_loss(consul.play("site"), "consul")))
     assert_succeeded(consul.play("backup"))
     refused = consul.play("restore")
     assert refused.returncode == 2

@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch import snapshots
 from ansible_collections.holdfast.platform.plugins.module_utils._elasticsearch.client import Client
 from molecule.elasticsearch.conftest import MEMBERS, WIPE, Search
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import assert_succeeded, assert_unchanged, data_loss_name
 
 pytestmark = pytest.mark.full
 
@@ -42,7 +42,7 @@ def lose_all_members(search: Search) -> str:
     refused = search.play("site")
     assert refused.returncode == 2
     assert "contains snapshots of a previous elasticsearch cluster" in refused.stdout, refused.stdout[-3000:]
-    return str(re.findall(r"site_confirm_data_loss=(\S+)", refused.stdout)[0])
+    return data_loss_name(refused, "elasticsearch")
 
 
 def output(done: subprocess.CompletedProcess[str]) -> str:

@@ -11,12 +11,11 @@ import json
 import pytest
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._artifacts import lock
-from molecule.kubernetes.conftest import Cluster
+from molecule.kubernetes.conftest import KUBECTL, Cluster
 from tests.integration.conftest import ROOT, RunningLab
 from tests.runs import assert_succeeded
 from tests.waiting import eventually
 
-KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
 JOIN_GROUP = "system:bootstrappers:kubeadm:default-node-token"
 METRICS_GROUP = "system:bootstrappers:holdfast-metrics"
 #: The lock file's artifacts for nodes. The rest belong to other services.

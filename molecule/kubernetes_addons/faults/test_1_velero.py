@@ -10,12 +10,12 @@ import re
 import pytest
 from kubernetes.client import ApiException
 
+from molecule.kubernetes.conftest import KUBECTL
 from molecule.kubernetes_addons.conftest import WORKLOADS, Site
 from tests.runs import assert_unchanged
 from tests.waiting import eventually
 
 VELERO = ("velero.io/v1", "velero")
-KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
 
 
 def words(output: str) -> str:

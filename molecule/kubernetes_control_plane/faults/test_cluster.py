@@ -13,6 +13,7 @@ import pytest
 
 from molecule.kubernetes.conftest import CONTROL, KUBECTL, WORKERS, Cluster
 from tests.integration.conftest import ROOT, RunningLab
+from tests.lab.running import ANSIBLE_MODULES
 from tests.runs import assert_succeeded, assert_unchanged
 from tests.waiting import eventually
 
@@ -70,7 +71,7 @@ def test_deploy_starts_nothing_during_an_unfinished_restore(cluster: Cluster) ->
     lab = cluster.lab
     assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
     lab.play_and_kill(ROOT / "playbooks/restore.yml", "--tags", "kubernetes", when="Swap the data of all etcd members")
-    modules = "pgrep -f '[A]nsiballZ|^/usr/bin/python3[.0-9]*$'"
+    modules = f"pgrep -f {ANSIBLE_MODULES}"
     eventually(lambda: not lab.run(CONTROL[0], modules, check=False), 200, "the running module exits")
     for parts in (TAGS, ("--tags", "kubernetes")):
         refused = lab.play(SITE, *parts)
@@ -256,7 +257,7 @@ def test_the_first_control_plane_node_is_replaced_by_an_empty_host(cluster: Clus
     lab = cluster.lab
     before = member_ids(lab)
     started = time.monotonic()
-    lab.lab.renew(CONTROL[0])
+    lab.renew(CONTROL[0])
     assert_succeeded(lab.play(SITE))
     print(
         f"the first control plane node was replaced in {time.monotonic() - started:.0f} s, including a full deployment"
@@ -272,7 +273,7 @@ def test_the_first_control_plane_node_is_replaced_by_an_empty_host(cluster: Clus
 @pytest.mark.parametrize("after", [2.0, 8.0])
 def test_an_interrupted_join_resumes(cluster: Cluster, after: float) -> None:
     lab = cluster.lab
-    lab.lab.renew(CONTROL[2])
+    lab.renew(CONTROL[2])
     lab.play_and_kill(SITE, when="Join the cluster", after=after)
     assert_succeeded(lab.play(SITE))
     assert set(member_ids(lab)) == set(CONTROL)
@@ -290,7 +291,7 @@ def test_the_survivor_recovers_from_quorum_loss_and_other_nodes_join(cluster: Cl
     assert "etcd has a leader, so it has not lost quorum" in refused.stdout
     cluster.reset_namespace("newest")
     for host in CONTROL[1:]:
-        lab.lab.renew(host)
+        lab.renew(host)
     # Simulate an operator who restarts the survivor before trying anything else.
     lab.run(CONTROL[0], "pkill -KILL -x etcd; systemctl restart kubelet.service")
     assert_succeeded(lab.make(*restore))
@@ -323,7 +324,7 @@ def test_restore_to_new_hosts_when_all_control_plane_nodes_are_lost(cluster: Clu
     assert_succeeded(lab.make("backup", "SERVICE=kubernetes"))
     before = {host: lab.run(host, "pgrep -x flanneld") for host in WORKERS}
     for host in CONTROL:
-        lab.lab.renew(host)
+        lab.renew(host)
     refused = lab.play(SITE)
     assert refused.returncode != 0
     output = " ".join(refused.stdout.split())

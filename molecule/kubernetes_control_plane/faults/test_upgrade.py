@@ -17,7 +17,7 @@ from tests.chaos.judge import acknowledged
 from tests.chaos.ledger import Ledger, writing
 from tests.chaos.services.kubernetes import Kubernetes
 from tests.integration.conftest import ROOT, RunningLab
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import assert_succeeded, assert_unchanged, confirm_data_loss
 from tests.waiting import eventually
 
 SITE, UPGRADE = ROOT / "playbooks/site.yml", ROOT / "playbooks/upgrade.yml"
@@ -82,10 +82,10 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     options = ["-e", json.dumps({**variables, "kubernetes_worker_ignored_checks": ignored})]
     assert_succeeded(cluster.lab.make("mirror", "NAMES=kubernetes", f"ARGS=-e mirror_lock={lock}"))
     for host in NODES:
-        cluster.lab.lab.renew(host)
+        cluster.lab.renew(host)
     # The stores still have the previous cluster's backups.
-    loss = re.findall(r"site_confirm_data_loss=(kubernetes/\w+)", cluster.lab.play(SITE, *options).stdout)[0]
-    assert_succeeded(cluster.lab.play(SITE, *options, "-e", f"site_confirm_data_loss={loss}"))
+    confirmation = confirm_data_loss(cluster.lab.play(SITE, *options), "kubernetes")
+    assert_succeeded(cluster.lab.play(SITE, *options, *confirmation))
     assert set(versions(cluster).values()) == {f"v{BEFORE}"}
     yield options
 
@@ -100,7 +100,7 @@ def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: lis
     proxy = cluster.get_json("-n kube-system daemonset kube-proxy")["spec"]["template"]["spec"]["containers"][0]
     assert proxy["image"].endswith(f":v{BEFORE}")
     # A host that joins now would be newer than the cluster.
-    lab.lab.renew(WORKERS[1])
+    lab.renew(WORKERS[1])
     refused = lab.play(SITE)
     assert refused.returncode == 2
     assert f"this host has kubeadm and kubelet v{AFTER}, but the cluster runs v{BEFORE}" in refused.stdout
@@ -132,7 +132,7 @@ def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
             assert "an upgrade was interrupted" in deployment.stderr
         # Modules that the killed controller started keep running on the hosts and hold the lock.
         held = eventually(
-            lambda: upgrade_if_unlocked(lab, "-e", "kubernetes_node_drain_timeout=60"), 600, "the lock is free"
+            lambda: upgrade_if_unlocked(lab, "-e", "kubernetes_node_drain_timeout=20"), 600, "the lock is free"
         )
         assert held.returncode == 2, held.stdout
         assert "is blocked by PodDisruptionBudget keep: 2 pods are healthy, 2 are required" in held.stdout

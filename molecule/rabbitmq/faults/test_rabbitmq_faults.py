@@ -6,13 +6,12 @@
 from __future__ import annotations
 
 import json
-import re
 
 import pytest
 
 from molecule.rabbitmq.conftest import EMPTY, MEMBERS, Cluster
 from tests.integration.conftest import ROOT
-from tests.runs import ROLLED_BACK, assert_succeeded, assert_unchanged
+from tests.runs import ROLLED_BACK, assert_succeeded, assert_unchanged, confirm_data_loss
 from tests.waiting import eventually
 
 STOP = "systemctl mask --runtime -q rabbitmq-server; systemctl kill -s KILL rabbitmq-server"
@@ -134,10 +133,7 @@ def test_a_removed_member_rejoins(rabbitmq: Cluster, dead: bool) -> None:
 def test_an_interrupted_bootstrap_converges_to_one_cluster(rabbitmq: Cluster, when: str) -> None:
     for host in MEMBERS:
         rabbitmq.lab.run(host, EMPTY, timeout=120)
-    refused = rabbitmq.play("site")
-    match = re.search(r"site_confirm_data_loss=(rabbitmq/[0-9a-f]+)", refused.stdout)
-    assert match, refused.stdout[-3000:]
-    confirm = ("-e", f"site_confirm_data_loss={match[1]}")
+    confirm = confirm_data_loss(rabbitmq.play("site"), "rabbitmq")
     rabbitmq.lab.play_and_kill(ROOT / "playbooks/site.yml", "--tags", "rabbitmq", *confirm, when=when, after=1)
     assert_succeeded(rabbitmq.play("site", *confirm))
     assert_succeeded(rabbitmq.play("verify"))

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from molecule.redis.conftest import MEMBERS, WIPE, Redis, confirm_data_loss
+from molecule.redis.conftest import MEMBERS, WIPE, Redis
 from tests.integration import newer_packages
 from tests.integration.conftest import ROOT
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import assert_succeeded, assert_unchanged, confirm_data_loss
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.full
@@ -73,7 +73,7 @@ def test_removed_primary_is_replaced_by_empty_host(redis: Redis) -> None:
 def test_interrupted_bootstrap_results_in_one_cluster(redis: Redis, when: str) -> None:
     for host in MEMBERS:
         redis.lab.run(host, WIPE)
-    confirmation = confirm_data_loss(redis.play("site"))
+    confirmation = confirm_data_loss(redis.play("site"), "redis")
     redis.lab.play_and_kill(ROOT / "playbooks/site.yml", "--tags", "redis", *confirmation, when=when, after=1)
     assert_succeeded(redis.play("site", *confirmation))
     assert_healthy(redis)

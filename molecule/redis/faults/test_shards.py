@@ -20,13 +20,13 @@ from typing import Any
 import pytest
 import yaml
 
-from molecule.redis.conftest import CLI, WIPE, confirm_data_loss
+from molecule.redis.conftest import CLI, WIPE
 from tests.chaos.client_errors import assert_no_client_errors
 from tests.chaos.services.redis import Redis as Service
 from tests.chaos.services.redis_client import KEYS
 from tests.integration import newer_packages
 from tests.integration.conftest import BIN_DIRECTORY, ROOT, RunningLab
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import assert_succeeded, assert_unchanged, confirm_data_loss
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.full
@@ -125,7 +125,7 @@ def shards(lab: RunningLab, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 def test_interrupted_bootstrap_resumes(shards: Shards) -> None:
     """The bootstrap replaces the previous cluster only after the data loss is confirmed."""
     assert_succeeded(shards.play("site", tags="base,backup_store"))
-    confirmation = confirm_data_loss(shards.play("site"))
+    confirmation = confirm_data_loss(shards.play("site"), "redis")
     shards.kill_run("site", "Reconcile the shards", *confirmation)
     assert_succeeded(shards.play("site"))
     assert_succeeded(shards.play("verify"))

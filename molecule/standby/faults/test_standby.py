@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from tests import disasters
 from tests.chaos import services
-from tests.lab.running import ROOT
+from tests.lab.running import ANSIBLE_MODULES, ROOT
 from tests.standby import NameServer, Site, pause_between, writing_to_both
 from tests.waiting import eventually
 
@@ -140,7 +140,7 @@ def test_killed_failback_resumes(north: Site, south: Site, bind: NameServer, fai
         if south.primaries():
             return False
         for host in north.postgresql.members:
-            north.lab.run(host, "pkill -KILL -u root -f '[A]nsiballZ|^/usr/bin/python3[.0-9]*$'", check=False)
+            north.lab.run(host, f"pkill -KILL -u root -f {ANSIBLE_MODULES}", check=False)
         return True
 
     with writing_to_both(south, north) as (old, new):

@@ -17,7 +17,7 @@ from tests import disasters
 from tests.chaos import services
 from tests.chaos.ledger import Ledger, writing
 from tests.disasters import documented
-from tests.lab.running import ROOT, RunningLab, running
+from tests.lab.running import ANSIBLE_MODULES, ROOT, RunningLab, running
 from tests.operating import Holdfast, assert_no_lost_writes
 from tests.waiting import eventually
 
@@ -196,9 +196,7 @@ def test_killed_restore_to_a_point_in_time_resumes(lab: RunningLab) -> None:
     lab.play_and_kill(playbook, "-e", option, when=postgresql_is_recovering)
     assert "resume with the same time" in refused(lab)
     # The killed run's step continues on the host, and keeps the cluster's lock until it ends.
-    eventually(
-        lambda: not lab.run("data-a1", "pgrep -f '[A]nsiballZ|^/usr/bin/python3[.0-9]*$'", check=False), 300, "it ends"
-    )
+    eventually(lambda: not lab.run("data-a1", f"pgrep -f {ANSIBLE_MODULES}", check=False), 300, "it ends")
     output = holdfast(*documented("site-restore", "restore --all --to TIME", target), "--yes")
     assert re.search(r"etcd .*already restored", output), output
     assert read(lab) == dict.fromkeys(SERVICES, "good")

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -17,7 +16,7 @@ import requests
 
 from molecule.vault.conftest import Vault, read
 from tests.drills import Drills
-from tests.runs import assert_succeeded
+from tests.runs import assert_succeeded, data_loss_name
 from tests.waiting import eventually
 
 pytestmark = pytest.mark.full
@@ -70,7 +69,7 @@ def transit(vault: Vault, tmp_path: Path) -> Iterator[dict[str, str]]:
 def test_members_unseal_themselves_and_their_backup_opens(vault: Vault, transit: dict[str, str]) -> None:
     sealed = {"vault_unseal": "transit", "vault_transit": transit}
     vault.wipe()
-    previous = re.findall(r"site_confirm_data_loss=(vault/\w+)", vault.deploy(**sealed).stdout)[0]
+    previous = data_loss_name(vault.deploy(**sealed), "vault")
     assert_succeeded(vault.deploy(**sealed, site_confirm_data_loss=previous))
     vault.shop().secrets.kv.v2.create_or_update_secret("shop/sealed", {"by": "south"})
 

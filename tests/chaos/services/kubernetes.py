@@ -201,7 +201,7 @@ class ControllerKilledJoin(_ControllerKilled):
         self.zones = {self.zone(self.victims[0])}
 
     def inject(self) -> None:
-        self.lab.lab.renew(self.victims[0])
+        self.lab.renew(self.victims[0])
         super().inject()
 
     def halfway(self) -> bool:
