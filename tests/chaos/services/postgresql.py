@@ -429,7 +429,9 @@ class Clock(_PostgreSQLFault):
             self.lab.run(host, command, timeout=180)
 
     def shift(self, seconds: str) -> None:
-        self.lab.run(self.victims[0], f"echo '{seconds}' > {self.place}; chmod 644 {self.place}")
+        """Replace the file atomically: a process that finds it empty fails inside libfaketime, and can hang."""
+        staged = f"{self.place}.new"
+        self.lab.run(self.victims[0], f"echo '{seconds}' > {staged} && chmod 644 {staged} && mv {staged} {self.place}")
 
     def restart(self) -> None:
         self.lab.run(self.victims[0], "systemctl daemon-reload; systemctl restart patroni", timeout=180)
