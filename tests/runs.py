@@ -26,7 +26,7 @@ def assert_unchanged(done: subprocess.CompletedProcess[str]) -> None:
 def data_loss_name(refused: subprocess.CompletedProcess[str], service: str) -> str:
     """Assert that a run refused to lose a service's data, and return the name that confirms the loss."""
     match = re.search(rf"site_confirm_data_loss=({service}/\S+)", refused.stdout)
-    assert refused.returncode != 0, refused.stdout[-3000:]
+    assert refused.returncode == 2, refused.stdout[-3000:]
     assert match, refused.stdout[-3000:]
     return match[1]
 
