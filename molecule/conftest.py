@@ -1,10 +1,29 @@
 # Copyright: (c) 2026, Holdfast contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fixture shared by the scenario tests: the running lab."""
+"""Fixtures shared by the scenario tests."""
 
 from __future__ import annotations
 
+import pytest
+
 from tests.integration.conftest import RunningLab, lab
+from tests.lab.running import running
 
 __all__ = ["RunningLab", "lab"]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def no_scheduled_backups(request: pytest.FixtureRequest) -> None:
+    """Suspend the hourly backups of the service under fault tests, which expect their own backup to be the latest.
+
+    A drop-in survives deployments and reboots. Other services keep their schedule, which `verify` checks.
+    """
+    if request.path.parent.name != "faults":
+        return
+    service = request.path.parent.parent.name.partition("_")[0]
+    timer = f"/etc/systemd/system/holdfast-backup-{service}.timer"
+    install = f"test -f {timer} && mkdir {timer}.d && cat > {timer}.d/suspended.conf && systemctl daemon-reload"
+    hosts = running()
+    for host in hosts.containers:
+        hosts.run(host, install, "[Timer]\nOnCalendar=\nOnCalendar=2100-01-01\n", check=False)
