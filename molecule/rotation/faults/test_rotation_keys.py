@@ -29,7 +29,8 @@ RETRY_OPTIONS = ("-o", "ConnectionAttempts=3", "-o", "ConnectTimeout=60")
 LOGINS = f"""
 rm -f {STOP}; count=0
 while [ ! -e {STOP} ]; do for store in {" ".join(STORES)}; do
-  ssh -F /etc/holdfast/backup/etcd/ssh_config $store -s sftp </dev/null || echo refused by $store
+  ssh -F /etc/holdfast/backup/etcd/ssh_config -o ConnectionAttempts=3 $store -s sftp </dev/null ||
+    echo refused by $store
   count=$((count + 1))
 done; done 2>&1
 echo $count logins
