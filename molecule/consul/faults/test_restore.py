@@ -57,7 +57,7 @@ def test_a_new_empty_cluster_backup_is_not_restored_by_default(consul: Consul) -
     consul.cli("kv put test/restored before")
     assert_succeeded(consul.play("backup"))
     for host in MEMBERS:
-        consul.lab.run(host, f"{WIPE_DATA}; systemctl stop holdfast-backup-consul.timer")
+        consul.lab.run(host, WIPE_DATA)
     assert_succeeded(consul.play("site", *confirm_data_loss(consul.play("site"), "consul")))
     assert_succeeded(consul.play("backup"))
     refused = consul.play("restore")
