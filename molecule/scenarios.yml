@@ -34,10 +34,13 @@ scenarios:
     mirror: [collector, kubernetes, etcd, containerd, cni-plugins, coredns, flannel, kube-network-policies, pause]
     vendor: charts
     command: go micromamba
-  kubernetes_control_plane: {minutes: 15, mirror: *kubernetes}
+  kubernetes_control_plane: {minutes: 8, mirror: *kubernetes}
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
+  kubernetes_recovery: {mirror: *kubernetes}
+  kubernetes_rotation: {mirror: *kubernetes}
   kubernetes_total_loss: {minutes: 18, mirror: *addons, vendor: images, command: go micromamba}
+  kubernetes_upgrade: {mirror: *kubernetes, command: go}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   neo4j: {minutes: 10, command: mvn}

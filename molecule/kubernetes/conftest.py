@@ -18,6 +18,12 @@ CONTROL = ("control-a1", "control-b1", "control-c1")
 WORKERS = ("application-a1", "application-b1")
 NODES = (*CONTROL, *WORKERS)
 KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=30s"
+SITE = ROOT / "playbooks/site.yml"
+TAGS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
+ETCDCTL = (
+    "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt "
+    "--key /etc/kubernetes/pki/etcd/healthcheck-client.key"
+)
 
 
 @dataclass(frozen=True)

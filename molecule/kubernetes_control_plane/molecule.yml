@@ -1,5 +1,5 @@
 ---
-# The control plane of a kubeadm cluster: reconfiguration, restores, rotations and upgrades.
+# The control plane of a kubeadm cluster: reconfiguration, rollback and certificate renewal.
 scenario:
   name: kubernetes_control_plane
   test_sequence: [create, prepare, converge, side_effect, destroy]

@@ -9,12 +9,9 @@ import re
 
 import pytest
 
-from molecule.kubernetes.conftest import CONTROL, NODES, WORKERS, Cluster
-from tests.integration.conftest import ROOT
+from molecule.kubernetes.conftest import CONTROL, NODES, SITE, TAGS, WORKERS, Cluster
 from tests.runs import assert_succeeded, assert_unchanged
 
-SITE = ROOT / "playbooks/site.yml"
-TAGS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
 #: Sets the proxy for every root process, whether it logs in directly or uses sudo.
 PROXY = """
 echo https_proxy=http://127.0.0.1:9 >> /etc/environment

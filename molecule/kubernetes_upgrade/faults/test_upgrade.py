@@ -8,11 +8,12 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+import time
 from collections.abc import Iterator
 
 import pytest
 
-from molecule.kubernetes.conftest import CONTROL, NODES, WORKERS, Cluster
+from molecule.kubernetes.conftest import CONTROL, NODES, SITE, TAGS, WORKERS, Cluster
 from tests.chaos.judge import acknowledged
 from tests.chaos.ledger import Ledger, writing
 from tests.chaos.services.kubernetes import Kubernetes
@@ -20,8 +21,7 @@ from tests.integration.conftest import ROOT, RunningLab
 from tests.runs import assert_succeeded, assert_unchanged, confirm_data_loss
 from tests.waiting import eventually
 
-SITE, UPGRADE = ROOT / "playbooks/site.yml", ROOT / "playbooks/upgrade.yml"
-TAGS = ("--tags", "kubernetes_node,kubernetes,kubernetes_worker,kubernetes_content")
+UPGRADE = ROOT / "playbooks/upgrade.yml"
 LOCK = ROOT / "artifacts.lock.yml"
 BEFORE = "1.35.4"
 AFTER = re.findall(r"(?m)^  kubernetes:\n    version: (\S+)$", LOCK.read_text())[0]
@@ -90,7 +90,6 @@ def older(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
     yield options
 
 
-@pytest.mark.full
 def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: list[str]) -> None:
     lab = cluster.lab
     output = assert_succeeded(lab.play(SITE, *TAGS))
@@ -107,7 +106,6 @@ def test_a_newer_lock_file_alone_changes_no_version(cluster: Cluster, older: lis
     assert_succeeded(lab.play(SITE, *older))
 
 
-@pytest.mark.full
 def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
     cluster: Cluster, older: list[str], capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -122,6 +120,7 @@ def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
         output = assert_succeeded(lab.play(UPGRADE, "--tags", "kubernetes", "--check"))
         assert "would upgrade" in output
         assert service.api_server_versions() == {f"v{BEFORE}"}
+        started = time.monotonic()
         lab.play_and_kill(UPGRADE, "--tags", "kubernetes", when="Upgrade the API servers", after=30)
         # A deployment in the middle of the upgrade reverts nothing.
         midway_versions = service.api_server_versions()
@@ -140,13 +139,14 @@ def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
         assert {kubelet_versions[name] for name in CONTROL} == {f"v{AFTER}"}
         cluster.kubectl("-n upgraded delete poddisruptionbudget keep")
         assert_succeeded(lab.play(UPGRADE, "--tags", "kubernetes"))
+        seconds = time.monotonic() - started
     assert set(versions(cluster).values()) == {f"v{AFTER}"}
     assert service.api_server_versions() == {f"v{AFTER}"}
     assert not cordoned(cluster)
     cluster.kubectl("-n kube-system rollout status daemonset kube-proxy --timeout=180s")
     numbers, gap = acknowledged(entries)
     with capsys.disabled():
-        print(f"\n{len(numbers)} writes acknowledged, longest gap {gap:.1f} s")
+        print(f"\nupgraded in {seconds:.0f} s: {len(numbers)} writes acknowledged, longest gap {gap:.1f} s")
     assert all(numbers <= set(held) for held in service.present(run).values())
     rerun = assert_succeeded(lab.play(UPGRADE, "--tags", "kubernetes"))
     assert "'control_planes': 0, 'nodes': 0" in rerun.replace('"', "'")
@@ -154,7 +154,6 @@ def test_an_interrupted_and_blocked_upgrade_resumes_and_loses_no_write(
     assert_succeeded(lab.play(ROOT / "playbooks/verify.yml"))
 
 
-@pytest.mark.full
 def test_a_zone_is_drained_and_uncordoned(cluster: Cluster) -> None:
     lab = cluster.lab
     output = assert_succeeded(lab.make("drain", "ZONE=b"))
@@ -167,7 +166,6 @@ def test_a_zone_is_drained_and_uncordoned(cluster: Cluster) -> None:
     assert lab.make("drain", "ZONE=x").returncode != 0
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("leaves", [WORKERS[1], CONTROL[2]])
 def test_a_node_is_removed_and_rejoins(cluster: Cluster, leaves: str) -> None:
     lab = cluster.lab

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -59,7 +60,9 @@ def test_a_drill_reads_the_backup_and_changes_nothing(cluster: Cluster) -> None:
     servers = "pgrep -x kube-apiserver; pgrep -x etcd"
     before = {host: lab.run(host, servers) for host in CONTROL}
 
+    started = time.monotonic()
     assert decrypted_secrets(assert_succeeded(lab.make("drill", "SERVICE=kubernetes"))) == len(backed_up)
+    print(f"the drill took {time.monotonic() - started:.0f} s")
 
     assert live_secrets(cluster) == backed_up | {"drilled/after"}
     assert "drill-" not in cluster.kubectl("-n default get configmaps -o name")

@@ -30,7 +30,6 @@ def count_certificates(lab: RunningLab, host: str, file: str) -> int:
     return int(lab.run(host, f"grep -c BEGIN {file}"))
 
 
-@pytest.mark.full
 def test_ca_rotation_replaces_all_cas_and_loses_no_write(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
     lab, service = cluster.lab, Kubernetes(cluster.lab)
     ledger = Ledger(lab, service.clients[0], service.rate)
