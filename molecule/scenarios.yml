@@ -40,7 +40,7 @@ scenarios:
   kubernetes_recovery: {mirror: *kubernetes}
   kubernetes_rotation: {mirror: *kubernetes}
   kubernetes_total_loss: {minutes: 18, mirror: *addons, vendor: images, command: go micromamba}
-  kubernetes_upgrade: {mirror: *kubernetes, command: go}
+  kubernetes_upgrade: {minutes: 31, mirror: *kubernetes, command: go}
   logs: {minutes: 16, mirror: *logs}
   loki: {minutes: 13, mirror: [collector], vendor: loki}
   neo4j: {minutes: 10, command: mvn}
