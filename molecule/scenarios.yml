@@ -60,7 +60,10 @@ scenarios:
   reboot: {minutes: 22, mirror: *full}
   redis: {minutes: 12}
   rotation: {minutes: 15}
+  rotation_keys: {}
+  rotation_killed: {}
   rotation_lost_host: {minutes: 13}
+  rotation_tls: {}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
   site: {minutes: 15, mirror: *full}
   site_check_mode: {minutes: 12, mirror: *full}

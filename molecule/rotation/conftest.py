@@ -33,6 +33,7 @@ INTERNAL = {
     "postgresql/etcd": ("postgresql", True),
     "etcd/root": ("root", True),
 }
+ALL_SECRETS = (*INTERNAL, APP)
 #: Connection settings to omit: clients read credentials from a file, and use no timeouts as the machine may be busy.
 OMITTED_SETTINGS = ("user", "password", "connect_timeout", "tcp_user_timeout")
 PKI = "/etc/holdfast/pki/postgresql/postgresql"
@@ -109,7 +110,7 @@ class Rotation(Rotations):
             "roles": self.service.sql(self.service.leader(), roles),
             "etcd": self.lab.run(MEMBERS[0], etcd),
             "files": [self.lab.run(host, files) for host in MEMBERS],
-            "now": {path: user for path, (user, _) in self.current_credentials(*INTERNAL, APP).items()},
+            "now": {path: user for path, (user, _) in self.current_credentials(*ALL_SECRETS).items()},
         }
 
     def clients(self, name: str) -> AbstractContextManager[list[Entry]]:

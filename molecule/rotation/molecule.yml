@@ -1,5 +1,5 @@
 ---
-# Rotates every credential while clients write. No operation fails, no matter when the controller is killed.
+# Rotates every credential while clients write. No operation fails, even if a run is killed or aborted.
 scenario:
   name: rotation
   test_sequence:

@@ -50,7 +50,6 @@ def backup_store_logins(lab: RunningLab) -> Iterator[list[str]]:
             output += running.communicate(timeout=60)[0].splitlines()
 
 
-@pytest.mark.full
 def test_backup_store_host_key_rotation(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
     before = lab.secret("backup_store/host_key")
     failed = "psql -XAtc 'SELECT failed_count FROM pg_stat_archiver'"
@@ -108,7 +107,6 @@ def admin_logins(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
         worker.join()
 
 
-@pytest.mark.full
 def test_ssh_host_key_rotation(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
     """Host key verification succeeds for every login, both by the run itself and by a concurrent administrator."""
     hosts = sorted(lab.containers.keys() - {"router"})
@@ -133,7 +131,6 @@ def test_ssh_host_key_rotation(lab: RunningLab, capsys: pytest.CaptureFixture[st
         print(f"\n{output[-1]} to {len(hosts)} hosts, none rejected")
 
 
-@pytest.mark.full
 def test_deploy_key_rotation(lab: RunningLab, tmp_path: Path) -> None:
     """The run logs in with the key that it rotates. The initial key was installed when the host was provisioned."""
     file, authorized_keys = tmp_path / "key", "/home/deploy/.ssh/authorized_keys"
@@ -169,7 +166,6 @@ def can_log_in(lab: RunningLab, host: str, key: Path) -> bool:
     return process.returncode == 0
 
 
-@pytest.mark.full
 def test_etcd_backup_passphrase_rotation(lab: RunningLab) -> None:
     """Earlier backups are readable with the new passphrase, and the old passphrase no longer works."""
     secret, settings = "etcd/backup", "/etc/holdfast/backup/etcd"
@@ -190,7 +186,6 @@ def test_etcd_backup_passphrase_rotation(lab: RunningLab) -> None:
     assert lab.play(ROOT / "playbooks/backup.yml", "--tags", "etcd").returncode == 0
 
 
-@pytest.mark.full
 def test_postgresql_backup_passphrase_rotation(lab: RunningLab) -> None:
     """Writes and WAL archiving continue throughout. Earlier backups are readable with the new passphrase."""
     secret, info = "postgresql/backup", "pgbackrest --stanza=lab --output=json info"

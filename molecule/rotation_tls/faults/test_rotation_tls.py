@@ -194,7 +194,6 @@ def assert_healthy(lab: RunningLab) -> None:
     assert served_serials(lab) == installed_serials(lab)
 
 
-@pytest.mark.full
 def test_due_certificates_are_renewed_without_dropping_connections(lab: RunningLab) -> None:
     for host in MEMBERS:
         for service in ("etcd", "postgresql"):
@@ -208,7 +207,6 @@ def test_due_certificates_are_renewed_without_dropping_connections(lab: RunningL
     assert not set(after.values()) & set(before.values())
 
 
-@pytest.mark.full
 def test_ca_rotation_while_application_writes(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
     before = read_ca_secrets(lab)
     old = before["root_certificate"].current
@@ -230,7 +228,6 @@ def test_ca_rotation_while_application_writes(lab: RunningLab, capsys: pytest.Ca
         print(f"\nthe CA rotation took {seconds:.1f} s")
 
 
-@pytest.mark.full
 def test_intermediate_rotation_does_not_affect_clients(lab: RunningLab) -> None:
     trusted, before = roots(lab), read_ca_secrets(lab)
     with writing(lab, "rotation-intermediate"):
@@ -243,7 +240,6 @@ def test_intermediate_rotation_does_not_affect_clients(lab: RunningLab) -> None:
     assert_healthy(lab)
 
 
-@pytest.mark.full
 def test_killed_ca_rotation_resumes(lab: RunningLab) -> None:
     before = read_ca_secrets(lab)["root_certificate"].current
     with writing(lab, "rotation-ca-killed"):
@@ -255,7 +251,6 @@ def test_killed_ca_rotation_resumes(lab: RunningLab) -> None:
     assert_healthy(lab)
 
 
-@pytest.mark.full
 @pytest.mark.parametrize("point", ["Enter verified", "Enter drained"])
 def test_abort_rolls_back_ca_rotation(lab: RunningLab, point: str) -> None:
     before = read_ca_secrets(lab)
@@ -268,7 +263,6 @@ def test_abort_rolls_back_ca_rotation(lab: RunningLab, point: str) -> None:
     assert_healthy(lab)
 
 
-@pytest.mark.full
 def test_backup_ssh_key_rotation(lab: RunningLab) -> None:
     """The run itself tests the new and the old keys, from every member against every backup store."""
     paths = ["etcd/backup_ssh", "postgresql/backup_ssh"]
