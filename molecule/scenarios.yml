@@ -38,7 +38,7 @@ scenarios:
   kubernetes_node: {minutes: 13, mirror: *kubernetes}
   kubernetes_operations: {minutes: 13, mirror: *kubernetes}
   kubernetes_recovery: {mirror: *kubernetes}
-  kubernetes_rotation: {mirror: *kubernetes}
+  kubernetes_rotation: {minutes: 39, mirror: *kubernetes}
   kubernetes_total_loss: {minutes: 18, mirror: *addons, vendor: images, command: go micromamba}
   kubernetes_upgrade: {minutes: 31, mirror: *kubernetes, command: go}
   logs: {minutes: 16, mirror: *logs}
