@@ -61,7 +61,7 @@ scenarios:
   redis: {minutes: 12}
   rotation: {minutes: 15}
   rotation_keys: {}
-  rotation_killed: {}
+  rotation_killed: {minutes: 54}
   rotation_lost_host: {minutes: 13}
   rotation_tls: {}
   shared_hosts: {minutes: 12, mirror: *kubernetes}
