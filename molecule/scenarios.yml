@@ -60,7 +60,7 @@ scenarios:
   reboot: {minutes: 22, mirror: *full}
   redis: {minutes: 12}
   rotation: {minutes: 15}
-  rotation_keys: {}
+  rotation_keys: {minutes: 14}
   rotation_killed: {minutes: 54}
   rotation_lost_host: {minutes: 13}
   rotation_tls: {}
