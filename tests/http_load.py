@@ -6,33 +6,28 @@
 from __future__ import annotations
 
 import http.client
-import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
+from functools import partial
+from threading import Event
+
+from tests.background import background
 
 
 @contextmanager
 def continuous_requests(hosts: Iterable[str], request: Callable[[str], int]) -> Iterator[Counter[int | str]]:
     """Send requests to all hosts continuously, and count the outcomes: the result of `request` or the error message."""
     outcomes: Counter[int | str] = Counter()
-    stopped = threading.Event()
 
-    def client(host: str) -> None:
-        while not stopped.is_set():
+    def client(host: str, done: Event) -> None:
+        while not done.is_set():
             try:
                 outcomes[request(host)] += 1
             except (OSError, http.client.HTTPException) as error:
                 outcomes[str(error)] += 1
             time.sleep(0.02)
 
-    threads = [threading.Thread(target=client, args=(host,)) for host in hosts]
-    for thread in threads:
-        thread.start()
-    try:
+    with background(*(partial(client, host) for host in hosts)):
         yield outcomes
-    finally:
-        stopped.set()
-        for thread in threads:
-            thread.join()

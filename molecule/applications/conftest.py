@@ -11,19 +11,19 @@ import shutil
 import socket
 import ssl
 import tempfile
-import threading
 import time
 from collections import Counter
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
+from threading import Event
 from typing import Any
 
 import pytest
 
+from tests.background import background
 from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast
 from tests.runs import assert_succeeded
@@ -100,9 +100,9 @@ class Shop:
     @contextmanager
     def load(self, title: str, rate: int = 200, per_order: int = 100, *, keep_alive: bool = True) -> Iterator[Load]:
         """Send `rate` POST requests a second, which no proxy repeats. One in `per_order` stores an order."""
-        load, done, numbers = Load(), threading.Event(), count()
+        load, numbers = Load(), count()
 
-        def client() -> None:
+        def client(done: Event) -> None:
             with closing(http.client.HTTPConnection(self.name)) as connection:
                 while not done.wait(load.started + (number := next(numbers)) / rate - time.monotonic()):
                     try:
@@ -115,15 +115,9 @@ class Shop:
                         load.failures.append((time.monotonic(), str(error)))
                         connection.close()
 
-        with ThreadPoolExecutor(CLIENTS) as pool:
-            clients = [pool.submit(client) for _ in range(CLIENTS)]
-            try:
-                yield load
-            finally:
-                done.set()
-                load.seconds = time.monotonic() - load.started
-        for one in clients:
-            one.result()
+        with background(*[client] * CLIENTS):
+            yield load
+            load.seconds = time.monotonic() - load.started
         print(f"{title}: {load}")
 
     def build(self, version: str, part: str = "api", **additions: str) -> str:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import re
 import secrets
-import threading
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -16,12 +15,14 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from itertools import chain, count, pairwise
 from subprocess import CompletedProcess
+from threading import Event
 from typing import Any
 
 import pytest
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient
 
+from tests.background import background
 from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast
 from tests.waiting import eventually
@@ -154,7 +155,7 @@ class Kafka:
 
         rotating: use a new producer whenever the credential file or the roots have changed.
         """
-        ledger, done, key = Ledger(), threading.Event(), secrets.token_hex(4)
+        ledger, key = Ledger(), secrets.token_hex(4)
 
         def delivered(error: Any, message: Any) -> None:
             if error:
@@ -163,7 +164,7 @@ class Kafka:
                 record = int(message.value()), time.monotonic()
                 ledger.acknowledged[message.partition()] = [*ledger.acknowledged.get(message.partition(), ()), record]
 
-        def write() -> None:
+        def write(done: Event) -> None:
             settings = self.settings()
             producer = Producer(settings | PRODUCER)
             for number in count():
@@ -176,15 +177,9 @@ class Kafka:
                 producer.poll(0)
             producer.flush()
 
-        thread = threading.Thread(target=write)
-        thread.start()
-        try:
+        with background(write):
             eventually(lambda: ledger.all_since(0), 60, "all partitions take records")
             yield ledger
-            assert thread.is_alive()
-        finally:
-            done.set()
-            thread.join()
         total = sum(map(len, ledger.acknowledged.values()))
         print(f"{title}: {total} acknowledged, {len(ledger.errors)} failed, longest gap {ledger.longest_gap():.1f} s")
         assert ledger.errors == []

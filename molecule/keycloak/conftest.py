@@ -6,19 +6,20 @@
 from __future__ import annotations
 
 import json
-import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
+from threading import Event
 from typing import Any
 
 import pytest
 import requests
 from requests.adapters import HTTPAdapter
 
+from tests.background import background
 from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast, manual_commands
 
@@ -125,9 +126,9 @@ class Keycloak:
 @contextmanager
 def load(request: Callable[[], object]) -> Iterator[Ledger]:
     """Repeat a request."""
-    ledger, done = Ledger(), threading.Event()
+    ledger = Ledger()
 
-    def repeat() -> None:
+    def repeat(done: Event) -> None:
         while not done.wait(0.3):
             try:
                 request()
@@ -136,13 +137,10 @@ def load(request: Callable[[], object]) -> Iterator[Ledger]:
             else:
                 ledger.succeeded.append(time.monotonic())
 
-    thread = threading.Thread(target=repeat)
-    thread.start()
     try:
-        yield ledger
+        with background(repeat):
+            yield ledger
     finally:
-        done.set()
-        thread.join()
         print(ledger)
 
 

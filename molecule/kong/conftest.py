@@ -11,15 +11,15 @@ import random
 import socket
 import ssl
 import subprocess
-import threading
-import time
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
+from threading import Event
 from typing import Any
 
 import pytest
 
+from tests.background import background
 from tests.http_load import continuous_requests
 from tests.integration.conftest import ROOT, RunningLab
 from tests.runs import assert_succeeded, assert_unchanged
@@ -172,14 +172,15 @@ def assert_deck_file_is_served(gate: Gateway, directory: Path) -> None:
 def rotate_key_under_load(gate: Gateway, *options: str) -> None:
     """Rotate an API key while clients send requests with the key that is current at the time."""
     old_key, keys = gate.key(), [gate.key()]
+
+    def follow_key(done: Event) -> None:
+        while not done.wait(1):
+            keys.append(gate.key())
+
     # 200 requests per second on an idle machine.
     with continuous_requests(gate.hosts * 3, lambda member: gate.office(member, "/", keys[-1]).status) as statuses:
-        run = threading.Thread(target=lambda: assert_succeeded(gate.lab.make("rotate", "SECRET=kong/office", *options)))
-        run.start()
-        while run.is_alive():
-            keys.append(gate.key())
-            time.sleep(1)
-        run.join()
+        with background(follow_key):
+            assert_succeeded(gate.lab.make("rotate", "SECRET=kong/office", *options))
         keys.append(gate.key())
     assert keys[-1] != old_key
     assert set(statuses) == {200}, statuses

@@ -8,16 +8,17 @@ from __future__ import annotations
 import http.client
 import socket
 import ssl
-import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
+from threading import Event
 from typing import Any
 
 import pytest
 
+from tests.background import background
 from tests.kubernetes_site import Cluster
 from tests.lab.running import RunningLab
 
@@ -56,7 +57,7 @@ class Shop(Cluster):
     @contextmanager
     def load(self, method: str, path: str = "/", interval: float = 0.25) -> Iterator[Load]:
         """Start a request every `interval` seconds, however long each takes."""
-        load, done = Load(), threading.Event()
+        load = Load()
 
         def send() -> None:
             started = time.monotonic()
@@ -65,18 +66,13 @@ class Shop(Cluster):
             except (OSError, http.client.HTTPException) as error:
                 load.failures.append((started, str(error)))
 
-        def schedule() -> None:
+        def schedule(done: Event) -> None:
             with ThreadPoolExecutor(40) as senders:
                 while not done.wait(interval):
                     senders.submit(send)
 
-        scheduler = threading.Thread(target=schedule)
-        scheduler.start()
-        try:
+        with background(schedule):
             yield load
-        finally:
-            done.set()
-            scheduler.join()
 
     def orders(self) -> set[str]:
         """Return the order numbers in a PostgreSQL member of zone c."""

@@ -8,7 +8,6 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -16,6 +15,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from itertools import count, pairwise
 from pathlib import Path
+from threading import Event
 from typing import Any
 
 import boto3
@@ -23,6 +23,7 @@ import pytest
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 
+from tests.background import background
 from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast, manual_commands
 
@@ -110,9 +111,9 @@ class Store:
     @contextmanager
     def writing(self, members: Sequence[str], credential: Callable[[], Credential]) -> Iterator[Ledger]:
         """Write objects through the gateways in turn. Every hundredth is larger than a chunk."""
-        ledger, done, prefix = Ledger(), threading.Event(), os.urandom(4).hex()
+        ledger, prefix = Ledger(), os.urandom(4).hex()
 
-        def write() -> None:
+        def write(done: Event) -> None:
             for number in count():
                 if done.wait(0.2):
                     return
@@ -126,14 +127,8 @@ class Store:
                 else:
                     ledger.acknowledged[key] = hashlib.sha256(body).hexdigest(), time.monotonic()
 
-        thread = threading.Thread(target=write)
-        thread.start()
-        try:
+        with background(write):
             yield ledger
-            assert thread.is_alive()
-        finally:
-            done.set()
-            thread.join()
 
     def assert_intact(self, ledger: Ledger, member: str, credential: Credential | None = None) -> None:
         """Assert that a gateway returns the content of every acknowledged object."""

@@ -7,17 +7,18 @@ from __future__ import annotations
 
 import json
 import ssl
-import threading
 import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from http.client import HTTPException, HTTPSConnection
 from socket import create_connection
 from subprocess import CompletedProcess
+from threading import Event
 from typing import Any
 
 import pytest
 
+from tests.background import background
 from tests.lab.ollama import MODEL
 from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast
@@ -64,9 +65,9 @@ class Models:
     @contextmanager
     def asking(self, title: str, pause: float = 1) -> Iterator[list[float]]:
         """Ask from two threads, and yield the durations of the answers. Then assert that no request has failed."""
-        durations, errors, done = [], [], threading.Event()
+        durations, errors = [], []
 
-        def ask() -> None:
+        def ask(done: Event) -> None:
             while not done.wait(pause):
                 started = time.monotonic()
                 try:
@@ -75,17 +76,9 @@ class Models:
                 except (AssertionError, OSError, HTTPException) as error:
                     errors.append(repr(error))
 
-        threads = [threading.Thread(target=ask) for _ in range(2)]
-        for thread in threads:
-            thread.start()
-        try:
+        with background(ask, ask):
             eventually(lambda: len(durations) > 5 or errors, 120, "the first answers")
             yield durations
-            assert all(thread.is_alive() for thread in threads)
-        finally:
-            done.set()
-            for thread in threads:
-                thread.join()
         print(f"{title}: {len(durations)} answered, {len(errors)} failed, the slowest in {max(durations):.1f} s")
         assert errors == []
 

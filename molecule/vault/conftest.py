@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import os
 import shlex
-import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -17,12 +16,14 @@ from dataclasses import dataclass, field
 from functools import partial
 from itertools import count, pairwise
 from pathlib import Path
+from threading import Event
 from typing import Any
 
 import hvac
 import pytest
 import requests
 
+from tests.background import background
 from tests.lab.running import ROOT, RunningLab
 from tests.operating import Holdfast, manual_commands
 
@@ -119,10 +120,10 @@ class Vault:
     @contextmanager
     def writing(self, *, logins: bool = False) -> Iterator[Ledger]:
         """Write secrets, and try the next member after an error. logins: read the credential file for each write."""
-        ledger, done, prefix = Ledger(), threading.Event(), os.urandom(4).hex()
+        ledger, prefix = Ledger(), os.urandom(4).hex()
         clients = [self.client(member, self.shop().token, timeout=2) for member in MEMBERS]
 
-        def write() -> None:
+        def write(done: Event) -> None:
             for number in count():
                 if done.wait(0.2):
                     return
@@ -137,14 +138,8 @@ class Vault:
                 else:
                     ledger.acknowledged[path] = time.monotonic()
 
-        thread = threading.Thread(target=write)
-        thread.start()
-        try:
+        with background(write):
             yield ledger
-            assert thread.is_alive()
-        finally:
-            done.set()
-            thread.join()
 
     def assert_intact(self, ledger: Ledger, member: str = "") -> None:
         """Assert that Vault has every acknowledged write."""

@@ -8,15 +8,16 @@ from __future__ import annotations
 import json
 import shutil
 import subprocess
-import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from threading import Event
 
 import pytest
 
 from molecule.postgresql.tests.test_backup import as_postgres, leader
+from tests.background import background
 from tests.integration.conftest import ROOT, RunningLab
 from tests.rotations import rotate
 
@@ -84,11 +85,10 @@ def admin_logins(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
     On exit, the yielded list contains the errors, followed by the number of logins.
     """
     output: list[str] = []
-    stop = threading.Event()
 
-    def log_in() -> None:
+    def log_in(done: Event) -> None:
         count = 0
-        while not stop.is_set():
+        while not done.is_set():
             for host in hosts:
                 command = lab.lab.ssh_command(lab.address(host))
                 argv = [command[0], *RETRY_OPTIONS, *command[1:], "true"]
@@ -98,13 +98,8 @@ def admin_logins(lab: RunningLab, hosts: list[str]) -> Iterator[list[str]]:
             time.sleep(1)
         output.append(f"{count} logins")
 
-    worker = threading.Thread(target=log_in)
-    worker.start()
-    try:
+    with background(log_in):
         yield output
-    finally:
-        stop.set()
-        worker.join()
 
 
 def test_ssh_host_key_rotation(lab: RunningLab, capsys: pytest.CaptureFixture[str]) -> None:
