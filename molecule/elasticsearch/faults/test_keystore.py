@@ -18,8 +18,8 @@ pytestmark = pytest.mark.full
 KEYSTORE_TOOL = "/usr/share/elasticsearch/bin/elasticsearch-keystore"
 KEYSTORE = "/etc/elasticsearch/elasticsearch.keystore"
 NAME = "bootstrap.password"
-# The command that runs before each start.
-SYNC = "sh -c \"$(systemctl cat elasticsearch | sed -n 's/^ExecStartPre=+//p')\""
+# The command that updates the keystore before each start.
+SYNC = "sh -c \"$(systemctl cat elasticsearch | sed -n '/keystore$/s/^ExecStartPre=+//p')\""
 
 
 def deploy_settings(search: Search, *options: str, **settings: str) -> subprocess.CompletedProcess[str]:

@@ -23,8 +23,6 @@ from tests.integration.conftest import ROOT, RunningLab
 from tests.rotations import WRITERS, Rotations, within
 from tests.runs import assert_succeeded, assert_unchanged
 
-pytestmark = pytest.mark.full
-
 SECRET, FILE = "elasticsearch/shop", "/etc/shop/search.json"
 PRIVILEGES = {"orders": {"indices": [{"names": ["orders-*"], "privileges": ["read", "write"]}]}}
 #: The task in which a host creates its key, writes it, and expires the previous one.

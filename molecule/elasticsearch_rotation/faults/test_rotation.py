@@ -18,8 +18,6 @@ from tests.chaos.services import load
 from tests.integration.conftest import RunningLab
 from tests.rotations import JOURNALED, WRITERS, Rotations
 
-pytestmark = pytest.mark.full
-
 FILE = "/etc/shop/elasticsearch.json"
 SECRETS = ("elasticsearch/shop", "elasticsearch/admin", "elasticsearch/copies", "elasticsearch/metrics")
 ALL_SECRETS = ",".join(SECRETS)
