@@ -10,7 +10,7 @@ scenarios:
   ca_rotation: {minutes: 32, mirror: &full [consul, collector]}
   consul: {minutes: 14, mirror: [consul]}
   elasticsearch: {minutes: 16, mirror: &logs [collector, jaeger]}
-  elasticsearch_rotation: {mirror: *logs}
+  elasticsearch_rotation: {minutes: 21, mirror: *logs}
   etcd: {minutes: 9}
   full: {minutes: 20, mirror: *full}
   kafka: {minutes: 29, command: mvn}
