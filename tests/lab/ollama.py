@@ -62,6 +62,9 @@ def ensure() -> None:
     version = downloads.provide("ollama", fetch).parent.name.split("-")[1]
     if (STORE / "manifests/registry.ollama.ai/library" / MODEL.replace(":", "/")).exists():
         return
+    if timeout := os.environ.get("HF_HUB_ETAG_TIMEOUT"):
+        # Machines behind a caching proxy set this to years, which overflows in the client's epoll call.
+        os.environ["HF_HUB_ETAG_TIMEOUT"] = str(min(int(timeout), 86400))
     from huggingface_hub import snapshot_download  # noqa: PLC0415 - slow, and every lab imports this file
 
     machine.log_progress(f"importing {WEIGHTS} (once per machine)")
