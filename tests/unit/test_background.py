@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Background threads of the fault tests."""
 
+from __future__ import annotations
+
 import pytest
 
 from tests.background import background
