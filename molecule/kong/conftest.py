@@ -11,6 +11,7 @@ import random
 import socket
 import ssl
 import subprocess
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -78,6 +79,8 @@ class Gateway:
     lab: RunningLab
     hosts: list[str]
     trust: ssl.SSLContext = field(repr=False)
+    #: The connections that `request_with_failover` gave up on, by type of error.
+    failed_connections: Counter[str] = field(default_factory=Counter, repr=False)
 
     def get(self, host: str, name: str, path: str = "/", headers: Mapping[str, str] | None = None) -> Response:
         """Request a path of a virtual host from one Kong host."""
@@ -101,8 +104,8 @@ class Gateway:
         for host in random.sample(self.hosts, len(self.hosts)):
             try:
                 return self.office(host, "/", key).status
-            except (ConnectionRefusedError, ConnectionResetError):
-                continue
+            except (ConnectionRefusedError, ConnectionResetError, ssl.SSLEOFError) as error:
+                self.failed_connections[type(error).__name__] += 1
         return 0
 
     def key(self, consumer: str = "office") -> str:

@@ -64,6 +64,7 @@ def test_configuration_change_drops_no_requests(gate: Gateway) -> None:
         assert "x-request-id" in gate.office(gate.hosts[0], "/", key).echo
         assert_succeeded(gate.play("site", "-e", '{"kong_settings": {"log_level": "notice"}}'))  # a reload
         assert_succeeded(gate.play("site"))
+    print(f"configuration change and two reloads: {dict(statuses)}")
     assert set(statuses) == {200}, statuses
     assert statuses[200] > 100
 

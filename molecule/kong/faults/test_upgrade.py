@@ -39,6 +39,7 @@ def test_rolling_upgrade_drops_no_requests(gate: Gateway) -> None:
     assert installed_versions(gate) == before
     with continuous_requests(gate.hosts, lambda _: gate.request_with_failover(key)) as statuses:
         assert_succeeded(gate.play("upgrade"))
+    print(f"upgrade: responses {dict(statuses)}, failed connections {dict(gate.failed_connections)}")
     assert set(statuses) == {200}, statuses
     assert all(version.endswith("+lab1") for version in installed_versions(gate).values())
     rerun = gate.play("upgrade")
