@@ -79,7 +79,7 @@ class Gateway:
     lab: RunningLab
     hosts: list[str]
     trust: ssl.SSLContext = field(repr=False)
-    #: The connections that `request_with_failover` gave up on, by type of error.
+    #: The failed connections of `request_with_failover`, by type of error.
     failed_connections: Counter[str] = field(default_factory=Counter, repr=False)
 
     def get(self, host: str, name: str, path: str = "/", headers: Mapping[str, str] | None = None) -> Response:
