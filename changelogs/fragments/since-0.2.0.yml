@@ -23,6 +23,8 @@ minor_changes:
   - Plugins - the lookups ``accounts`` and ``catalog`` and the module ``drain_connections`` replace 16 others, whose names keep working.
   - Controller - Holdfast runs stock Ansible, at the same speed under any callback. It stops on an ansible-core newer than 2.22.
 security_fixes:
+  - kubernetes_objects - the module wrote its objects, including Secrets, to the journal of a control plane node. Rotate them, as ``docs/upgrading.md``
+    describes.
   - Modules no longer follow an HTTP redirect from a service's API with their credentials.
   - Error messages hide the login in a URL, etcd's journal omits rejected tokens, and a quoted secret in a log line is masked in full.
 bugfixes:

@@ -87,12 +87,11 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._helm import masking
 from ..module_utils._helm.cli import Helm
 from ..module_utils._helm.model import Release
 from ..module_utils._helm.releases import Outcome, Releases
+from ..module_utils._host.quiet_module import QuietModule
 from ..module_utils._host.run import Failed
 from ..module_utils._kubernetes import applyset, client
 
@@ -109,7 +108,7 @@ ARGUMENTS: dict[str, Any] = {
 
 
 def main() -> None:
-    module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True, no_log=True)
+    module = QuietModule(argument_spec=ARGUMENTS, supports_check_mode=True)
     params, failure = module.params, ""
     declared = [Release(**release) for release in params["payload"]]
     outcome = Outcome(actions={release.id: "installed" for release in declared} if module.check_mode else {})

@@ -61,8 +61,7 @@ paths:
 from pathlib import Path
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.quiet_module import QuietModule
 from ..module_utils._host.run import Failed
 from ..module_utils._kubernetes import applyset, client, consumers, credentials, namespaces
 from ..module_utils._kubernetes.apply import Apply, Outcome
@@ -74,7 +73,7 @@ def _key(entry: dict[str, Any]) -> applyset.Key:
     return applyset.Key("", "Secret", entry["namespace"], entry["name"])
 
 
-def deliver(module: AnsibleModule) -> tuple[Outcome, list[str]]:
+def deliver(module: QuietModule) -> tuple[Outcome, list[str]]:
     """Return the changed objects and the restarted workloads. Raises Failed."""
     params, check = module.params, module.check_mode
     if check and not Path(params["kubeconfig"]).is_file():
@@ -99,7 +98,7 @@ def deliver(module: AnsibleModule) -> tuple[Outcome, list[str]]:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = QuietModule(
         argument_spec={
             **client.ARGUMENTS,
             "entries": {"type": "list", "elements": "dict", "required": True},
@@ -107,7 +106,6 @@ def main() -> None:
             "timeout": {"type": "int", "default": 600},
         },
         supports_check_mode=True,
-        no_log=True,
     )
     # The default invocation would show the passwords in verbose output.
     try:

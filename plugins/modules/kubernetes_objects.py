@@ -109,8 +109,7 @@ msg:
 import json
 from pathlib import Path
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.quiet_module import QuietModule
 from ..module_utils._host.run import Failed
 from ..module_utils._kubernetes import applyset, kubeadm
 from ..module_utils._kubernetes.apply import Apply, Outcome, wait_until_ready
@@ -120,7 +119,7 @@ _VERSION = "$(KUBERNETES_VERSION)"
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = QuietModule(
         argument_spec={
             "name": {"type": "str", "required": True},
             "namespace": {"type": "str", "default": "kube-system"},
@@ -130,7 +129,6 @@ def main() -> None:
             "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
-        no_log=True,  # keeps the arguments out of the host's journal
     )
     params = module.params
     # The invocation shown in verbose output. It omits the objects, which may be Secrets.

@@ -159,9 +159,8 @@ statements:
 """
 
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._cluster import check_mode
+from ..module_utils._host.quiet_module import QuietModule
 from ..module_utils._postgresql import driver, pool, reconcile
 from ..module_utils._postgresql import load as server
 from ..module_utils._postgresql.model import EMPTY_SERVER, DesiredError, parse
@@ -171,17 +170,6 @@ try:
     from ansible.module_utils.secrets import register_secret
 except ImportError:  # up to ansible-core 2.21, `no_log_values` handles this
     register_secret = str
-
-
-class QuietModule(AnsibleModule):  # type: ignore[misc]
-    """A module that does not log its invocation on the host, which would expose the passwords in `roles`.
-
-    Ansible masks top-level options and the suboptions in the argument specification, but the specification cannot
-    describe values under arbitrary mapping keys.
-    """
-
-    def _log_invocation(self) -> None:
-        """Log nothing."""
 
 
 def main() -> None:
