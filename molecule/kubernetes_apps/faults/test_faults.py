@@ -45,7 +45,7 @@ def test_a_rotation_fails_no_request(shop: Shop) -> None:
 
 def test_an_upgrade_to_a_missing_image_is_explained_and_rolled_back(shop: Shop) -> None:
     pods = {pod.metadata.name for pod in shop.pods()}
-    with shop.load("POST") as load:
+    with shop.load("POST", interval=1) as load:  # more, beside Helm, can cost the controller manager its lease
         run = shop.deploy("kubernetes_apps", shop_tag="missing", shop_timeout="25s")
     output = " ".join(run.stdout.split())
     assert run.returncode
