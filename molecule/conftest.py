@@ -5,12 +5,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 import pytest
 
+from tests import leaks
 from tests.integration.conftest import RunningLab, lab
 from tests.lab.running import running
 
 __all__ = ["RunningLab", "lab"]
+
+
+@pytest.fixture(scope="session", autouse=True)
+def no_secrets_in_journals() -> Iterator[None]:
+    """Fail after the last test if a host's journal has a secret of the site, or one that a test has since rotated."""
+    needles = leaks.needles(leaks.values(running()))
+    yield
+    hosts = running()
+    assert leaks.in_journals(hosts, needles | leaks.needles(leaks.values(hosts))) == []
 
 
 @pytest.fixture(scope="module", autouse=True)

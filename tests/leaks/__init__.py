@@ -12,6 +12,7 @@ import base64
 import contextlib
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -39,11 +40,13 @@ PACKAGED = ("/usr", "/var/lib/dpkg", "/var/lib/apt", "/var/cache/apt")
 ACCEPTED = {("environ", 0, "ETCDCTL_USER"), ("environ", 0, "REDISCLI_AUTH")}
 
 # The needles arrive on stdin, so they appear on no command line. Only root can read their file.
-_HOST = """
+_JOURNAL = """
 umask 077; export LC_ALL=C
 needles=$(mktemp -p /run); trap 'rm -f "$needles"' EXIT; cat > "$needles"
 search() { grep -aoFH --binary-files=text -f "$needles" "$@" || test $? = 1; }
 journalctl --no-pager --quiet --all --output=export | search --label=journal - | sort -u
+"""
+_FILES = """
 find WRITTEN -type f -print0 2> /dev/null | xargs -0 -r grep -aoFH -f "$needles" | sort -u
 find / '(' -path /proc -o -path /sys -o -path /dev/pts PRUNE ')' -prune -o -type f -perm -o+r -print0 2> /dev/null \
     | xargs -0 -r grep -aoFHs -f "$needles" | sort -u
@@ -66,11 +69,13 @@ def needles(secrets: Mapping[str, Iterable[str]]) -> dict[str, str]:
     """Return the strings that would reveal a value, each mapped to its secret's path.
 
     These are the value itself, its base64 encoding in all three possible alignments, and its URL encoding. For a
-    multiline key, each line that contains key material counts.
+    multiline key, each line that contains key material counts. A Kubernetes bootstrap token counts without its ID,
+    which is public and stored apart.
     """
     patterns: dict[str, str] = {}
     for path, versions in secrets.items():
-        for value in versions:
+        for version in versions:
+            value = re.sub(r"^[a-z0-9]{6}\.(?=[a-z0-9]{16}$)", "", version)
             data = value.encode()
             forms = {line for line in value.splitlines() if _has_secret_material(line)} | {quote(value, safe="")}
             for shift in range(3):
@@ -158,15 +163,23 @@ def within(text: str, needles: Mapping[str, str]) -> set[str]:
 def on_hosts(lab: RunningLab, needles: Mapping[str, str], *, everything: bool) -> list[str]:
     """Find values in the journals, logs, Ansible leftovers and world-readable files of all hosts."""
     prune = "" if everything else " ".join(f"-o -path {path}" for path in PACKAGED)
-    script = _HOST.replace("WRITTEN", WRITTEN).replace("PRUNE", prune)
+    return _search(lab, lab.containers, _JOURNAL + _FILES.replace("WRITTEN", WRITTEN).replace("PRUNE", prune), needles)
 
+
+def in_journals(lab: RunningLab, needles: Mapping[str, str]) -> list[str]:
+    """Find values in the journals of the hosts that are running."""
+    hosts = [host for host, container in lab.containers.items() if container.status == "running"]
+    return _search(lab, hosts, _JOURNAL, needles)
+
+
+def _search(lab: RunningLab, hosts: Iterable[str], script: str, needles: Mapping[str, str]) -> list[str]:
     def search(host: str) -> list[str]:
         output = lab.run(host, script, stdin="".join(f"{needle}\n" for needle in needles), timeout=600)
         pairs = (line.rsplit(":", 1) for line in output.splitlines())
         return [f"{host}: {location}: {needles.get(needle, '?')}" for location, needle in pairs]
 
     with ThreadPoolExecutor(2) as pool:
-        return sorted({line for leaks in pool.map(search, lab.containers) for line in leaks})
+        return sorted({line for leaks in pool.map(search, hosts) for line in leaks})
 
 
 def in_files(places: Iterable[Path], needles: Mapping[str, str]) -> list[str]:

@@ -87,6 +87,7 @@ def test_search_finds_planted_leaks(lab: RunningLab, tmp_path: Path) -> None:
                 break
         places = ("journal", "/var/log/planted.log", "/etc/planted")
         assert {f"{host}: {place}: planted/value" for place in places} <= set(findings)
+        assert leaks.in_journals(lab, needles) == [f"{host}: journal: planted/value"]
         assert not [line for line in findings if "/etc/hidden" in line]
         assert leaks.in_files([tmp_path], needles) == [f"controller: {tmp_path}/evidence: planted/value"]
     finally:
