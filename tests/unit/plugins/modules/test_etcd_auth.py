@@ -6,13 +6,10 @@
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import sys
 
 import pytest
 
-MODULE = "ansible_collections.holdfast.platform.plugins.modules.etcd_auth"
+from tests.unit.module_process import check_module
 
 
 @pytest.mark.parametrize(
@@ -26,15 +23,7 @@ MODULE = "ansible_collections.holdfast.platform.plugins.modules.etcd_auth"
 def test_check_mode_warning(has_certificate, listening, warning, *, serve, closed_url, certificate, tmp_path):
     files = dict.fromkeys(("ca", "certificate", "key"), str(certificate if has_certificate else tmp_path / "missing"))
     options = {**files, "endpoints": [serve({}).url if listening else closed_url], "password": "swordfish"}
-    done = subprocess.run(
-        [sys.executable, "-m", MODULE],
-        input=json.dumps({"ANSIBLE_MODULE_ARGS": {**options, "_ansible_check_mode": True}}),
-        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)},
-        capture_output=True,
-        text=True,
-        check=True,
-    )
-    result = json.loads(done.stdout)
+    result = json.loads(check_module("etcd_auth", options).stdout)
     assert "enable authentication" in result["steps"]
     warnings = str(result.get("warnings"))
     assert warning in warnings

@@ -5,12 +5,9 @@
 
 from __future__ import annotations
 
-import json
-import os
-import subprocess
-import sys
-
 import pytest
+
+from tests.unit.module_process import check_module
 
 SECRET = "Planted0ValueOfNoSecret"
 #: Runs a module, and prints what it sends to syslog on stderr.
@@ -26,17 +23,7 @@ OBJECT = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a", "names
 
 def logged(module, arguments):
     """Return what a module logs in a task without `no_log`."""
-    task = {**arguments, "_ansible_check_mode": True, "_ansible_no_log": False}
-    done = subprocess.run(
-        [sys.executable, "-c", RUNNER, f"ansible_collections.holdfast.platform.plugins.modules.{module}"],
-        input=json.dumps({"ANSIBLE_MODULE_ARGS": task}),
-        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stderr
+    return check_module(module, {**arguments, "_ansible_no_log": False}, ("-c", RUNNER)).stderr
 
 
 @pytest.mark.parametrize(
