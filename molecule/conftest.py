@@ -35,7 +35,9 @@ def no_scheduled_backups(request: pytest.FixtureRequest) -> None:
         return
     service = request.path.parent.parent.name.partition("_")[0]
     timer = f"/etc/systemd/system/holdfast-backup-{service}.timer"
-    install = f"test -f {timer} && mkdir {timer}.d && cat > {timer}.d/suspended.conf && systemctl daemon-reload"
+    drop_in = f"install -D -m 644 /dev/stdin {timer}.d/suspended.conf && systemctl daemon-reload"
+    install = f"if test -f {timer} && ! test -d {timer}.d; then {drop_in}; fi"
     hosts = running()
-    for host in hosts.containers:
-        hosts.run(host, install, "[Timer]\nOnCalendar=\nOnCalendar=2100-01-01\n", check=False)
+    for host, container in hosts.containers.items():
+        if container.status == "running":
+            hosts.run(host, install, "[Timer]\nOnCalendar=\nOnCalendar=2100-01-01\n")
