@@ -21,6 +21,7 @@ from tests.chaos.judge import Limits
 from tests.chaos.services import Service
 from tests.lab.machine import LabError
 from tests.lab.running import ROOT
+from tests.waiting import eventually
 
 NAME = "postgresql.lab.internal"
 CA = "/etc/holdfast/ca.crt"
@@ -147,11 +148,13 @@ class PostgreSQL(Service):
     def present(self, run: str) -> Mapping[str, Sequence[int]]:
         flush_lsn = self.sql(self.leader(), "SELECT pg_current_wal_flush_lsn()")
         caught_up = f"SELECT NOT pg_is_in_recovery() OR pg_last_wal_replay_lsn() >= '{flush_lsn}'"
+        eventually(
+            lambda: all(self.sql(host, caught_up) == "t" for host in self.members),
+            240,
+            f"every replica has replayed the WAL up to {flush_lsn}",
+        )
         stored = {}
         for host in self.members:
-            deadline = time.monotonic() + 30
-            while self.sql(host, caught_up) != "t" and time.monotonic() < deadline:
-                time.sleep(0.5)
             numbers = self.sql(host, f"SELECT number FROM app.chaos_ledger WHERE run = '{run}'")
             stored[host] = [int(number) for number in numbers.split()]
         return stored
