@@ -6,8 +6,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
-import sys
 
 import pytest
 
@@ -20,8 +18,7 @@ HOST = "data-b1"
 
 @pytest.mark.full
 def test_check_mode_predicts_how_a_new_host_joins(lab: RunningLab) -> None:
-    renew = [sys.executable, "-m", "tests.lab", "renew", HOST]
-    subprocess.run(renew, cwd=ROOT, env=lab.environment(), check=True)
+    lab.renew(HOST)
     for limit in ([], ["--limit", HOST]):
         output = assert_succeeded(lab.play(SITE, "--check", "--diff", *limit))
         assert re.search(f"changed +{HOST} +Join the live cluster", output), output[-5000:]
