@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import sys
 import tarfile
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -13,7 +12,7 @@ from pathlib import Path
 
 from molecule.applications.conftest import HOSTS, Shop
 from tests.lab.running import ROOT
-from tests.runs import assert_succeeded, assert_unchanged
+from tests.runs import assert_unchanged
 from tests.waiting import eventually
 
 FAILS_HALF = """
@@ -166,7 +165,7 @@ def test_a_replaced_host_gets_the_current_version(shop: Shop) -> None:
         shop.holdfast("remove", "app-b1", "--yes")
     assert load.failures == []
     assert shop.processes("app-b1") == 0
-    assert_succeeded(shop.lab.command(sys.executable, "-m", "tests.lab", "renew", "app-b1"))
+    shop.lab.renew("app-b1")
     shop.holdfast("deploy", "--limit", "app-b1")
     assert shop.history()["hosts"] == dict.fromkeys(HOSTS, "1.3.0")
     shop.holdfast("verify", "shop_api")

@@ -7,13 +7,10 @@ from __future__ import annotations
 
 import datetime
 import json
-import subprocess
-import sys
 
 import pytest
 
 from molecule.etcd.conftest import MEMBERS, Etcd
-from tests.integration.conftest import ROOT
 from tests.runs import assert_succeeded
 
 pytestmark = pytest.mark.full
@@ -26,8 +23,7 @@ def test_restore_to_a_time_on_empty_hosts(etcd: Etcd) -> None:
     etcd.ctl("put /test/kept after")
     assert_succeeded(etcd.play("backup"))
     for host in MEMBERS:
-        renew = [sys.executable, "-m", "tests.lab", "renew", host]
-        subprocess.run(renew, cwd=ROOT, env=etcd.lab.environment(), check=True)
+        etcd.lab.renew(host)
     refused = etcd.play("site", "--tags", "base")
     assert refused.returncode != 0
     assert "have backups of a previous etcd cluster" in refused.stdout
