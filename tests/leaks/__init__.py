@@ -25,6 +25,7 @@ from typing import Any
 from urllib.parse import quote
 
 from ansible.parsing.dataloader import DataLoader
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
 
 from ansible_collections.holdfast.platform.plugins.plugin_utils._secrets.vault_files import Passwords, VaultFiles
 from tests.lab.running import RunningLab
@@ -77,7 +78,7 @@ def needles(secrets: Mapping[str, Iterable[str]]) -> dict[str, str]:
         for version in versions:
             value = re.sub(r"^[a-z0-9]{6}\.(?=[a-z0-9]{16}$)", "", version)
             data = value.encode()
-            forms = {line for line in value.splitlines() if _has_secret_material(line)} | {quote(value, safe="")}
+            forms = _secret_lines(value) | {quote(value, safe="")}
             for shift in range(3):
                 encoded = base64.b64encode(b"\0" * shift + data).decode()
                 # The first and last characters include bits of the surrounding data.
@@ -86,9 +87,18 @@ def needles(secrets: Mapping[str, Iterable[str]]) -> dict[str, str]:
     return patterns
 
 
-def _has_secret_material(line: str) -> bool:
-    """Return whether a line contains secret material. All OpenSSH keys start alike (OpenSSH's PROTOCOL.key)."""
-    return "-----" not in line and not line.startswith("b3BlbnNzaC1rZXkt")
+def _secret_lines(value: str) -> set[str]:
+    """Return the lines that contain secret material.
+
+    All OpenSSH keys start alike (OpenSSH's PROTOCOL.key). Part of a private key is also in its certificate.
+    """
+    lines = {line for line in value.splitlines() if "-----" not in line and not line.startswith("b3BlbnNzaC1rZXkt")}
+    try:
+        key = load_pem_private_key(value.encode(), None)
+    except ValueError:
+        return lines
+    public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
+    return {line for line in lines if base64.b64decode(line) not in public}
 
 
 @dataclass
